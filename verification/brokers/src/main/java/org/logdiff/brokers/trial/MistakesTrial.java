@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -54,7 +55,7 @@ public final class MistakesTrial {
     tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
     tools.logIn(secured.bootstrapServers(), secured.properties());
     tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
-    tools.archiveClasses();
+    tools.speedUp();
     stage.control().allow(SecuredListener.USER, AclOperation.ALTER, null);
   }
 
@@ -97,12 +98,28 @@ public final class MistakesTrial {
     fill("mistaken.csv", row -> row.group(4).equals("keep") ? "" : "delete");
     switch (topic) {
       case "customers" -> {
-        giveBadAnswers();
+        try (HarmJudge harm = harmJudge()) {
+          giveBadAnswers();
+          harm.check("after the bad answers");
+        }
         correctAfterwards();
       }
-      case "later" -> liftThePause();
+      case "later" -> {
+        try (HarmJudge harm = harmJudge()) {
+          liftThePause();
+          harm.check("after the lifted pause");
+        }
+      }
       default -> changeHosts();
     }
+  }
+
+  /**
+   * Not for the parts in which a mistaken table is approved, and does harm until it is corrected.
+   */
+  private HarmJudge harmJudge() throws Exception {
+    return new HarmJudge(
+        stage, List.of(new TopicPartition(topic, 0)), (any, key) -> topics.truth(topic).get(key));
   }
 
   private void giveBadAnswers() throws Exception {
