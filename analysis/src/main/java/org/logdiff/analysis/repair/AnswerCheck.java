@@ -8,8 +8,6 @@ public final class AnswerCheck {
   /** An answer that is wrong about half the keys passes this many controls once in 32 times. */
   public static final int LEAST_CONTROLS = 5;
 
-  private static final int LEAST_FOREIGN_KEYS = 10;
-
   /** The controls of one fate. */
   public static final class Side {
     private long right;
@@ -34,7 +32,7 @@ public final class AnswerCheck {
   private final Side deleted = new Side();
   private boolean isInDoubt;
 
-  public void add(boolean isLive, boolean isSaidToExist, String key) {
+  void add(boolean isLive, boolean isSaidToExist, String key) {
     Side side = isLive ? live : deleted;
     if (isLive == isSaidToExist) {
       side.right++;
@@ -43,20 +41,8 @@ public final class AnswerCheck {
     }
   }
 
-  /** For a wrong answer about a control that may have changed its fate since it was chosen. */
-  public void doubt() {
+  void doubt() {
     isInDoubt = true;
-  }
-
-  /**
-   * Doubts a list that is much longer than the topic, as that of a larger table would be.
-   *
-   * @return whether it is that long
-   */
-  public boolean weighLength(long entries, long keysOfTopic) {
-    boolean isTooLong = entries - keysOfTopic >= Math.max(LEAST_FOREIGN_KEYS, keysOfTopic / 4);
-    isInDoubt |= isTooLong;
-    return isTooLong;
   }
 
   public Side live() {
@@ -67,12 +53,15 @@ public final class AnswerCheck {
     return deleted;
   }
 
-  public boolean hasFailed() {
+  boolean hasFailed() {
     return live.wrong + deleted.wrong > 0;
   }
 
   /** Most topics keep a tombstone for a day only, so deleted controls cannot be required. */
-  public boolean isEnough() {
-    return !hasFailed() && !isInDoubt && live.right >= LEAST_CONTROLS;
+  Standing standing() {
+    if (hasFailed() || isInDoubt) {
+      return Standing.DOUBTED;
+    }
+    return live.right >= LEAST_CONTROLS ? Standing.CHECKED : Standing.UNCHECKED;
   }
 }

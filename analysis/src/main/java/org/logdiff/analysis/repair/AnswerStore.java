@@ -30,7 +30,12 @@ public final class AnswerStore {
     /** A change has passed the gate that writes the key. */
     WRITTEN,
     /** Some answer has kept the key, even if a later one has replaced it. */
-    ONCE_KEPT
+    ONCE_KEPT,
+    /** See {@link Standing#UNCHECKED}. An answer with neither mark is doubted. */
+    TABLE_IS_UNCHECKED,
+    LIST_IS_UNCHECKED,
+    /** The list has just the disputed keys of one replica. */
+    LIST_IS_LIKE_REPLICA
   }
 
   private final int size;

@@ -15,4 +15,8 @@ public class BadInput extends IOException {
   public BadInput(Path file, long line, String message) {
     this(Shown.path(file) + ", line " + line + ": " + message);
   }
+
+  static String keys(long count) {
+    return count + (count == 1 ? " key" : " keys");
+  }
 }

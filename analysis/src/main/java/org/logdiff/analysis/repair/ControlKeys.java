@@ -1,13 +1,18 @@
 package org.logdiff.analysis.repair;
 
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
@@ -25,9 +30,14 @@ public final class ControlKeys {
 
   /**
    * @param value empty for a deleted key, and without bytes if values were not asked for
+   * @param isRewritten whether the log has several records of the key
    */
   public record Control(
-      int partition, Bytes key, List<RecordHeader> headers, Optional<Bytes> value) {
+      int partition,
+      Bytes key,
+      List<RecordHeader> headers,
+      Optional<Bytes> value,
+      boolean isRewritten) {
     public boolean isLive() {
       return value.isPresent();
     }
@@ -92,6 +102,31 @@ public final class ControlKeys {
         .toList();
   }
 
+  /**
+   * An export that is cut short or old lacks the keys at its ends, so those come before the random
+   * ones.
+   */
+  public Set<Control> inOrderOfChoice(String topic) {
+    List<Control> all = all();
+    List<Control> live = all.stream().filter(Control::isLive).toList();
+    Comparator<Control> asText =
+        Comparator.comparing(each -> each.key().toArray(), Arrays::compareUnsigned);
+    Comparator<Control> asNumber =
+        Comparator.<Control>comparingInt(each -> each.key().length()).thenComparing(asText);
+    Set<Control> chosen = new LinkedHashSet<>();
+    Stream.of(
+            live.stream().max(asNumber),
+            live.stream().max(asText),
+            live.stream().min(asNumber),
+            live.stream().reduce((earlier, later) -> later))
+        .flatMap(Optional::stream)
+        .forEach(chosen::add);
+    Map<Integer, Control> byHash = new TreeMap<>();
+    all.forEach(each -> byHash.put(ControlId.hashOf(topic, each.key()), each));
+    chosen.addAll(byHash.values());
+    return chosen;
+  }
+
   /** How many keys may exist in the whole topic, if the other partitions are as large as these. */
   public long estimatedKeysOfTopic() {
     long live = sample.values().stream().filter(Control::isLive).count();
@@ -109,7 +144,8 @@ public final class ControlKeys {
             partition.partition(),
             key,
             record.headers(),
-            record.value().map(value -> keepsValues ? value : NO_BYTES));
+            record.value().map(value -> keepsValues ? value : NO_BYTES),
+            sample.containsKey(hash));
     Control earlier = sample.put(hash, now);
     heapBytes += heapBytes(now) - (earlier == null ? 0 : heapBytes(earlier));
     boolean isRecent = !isCommitted || record.offset() >= partition.comparedOffset();

@@ -105,6 +105,11 @@ public final class Decisions {
   /** The plan and the saved file come from two comparisons, and each may have a proof. */
   Ruling ofComparison(SavedKey key) {
     ScopedPartition partition = partitionOf(key);
+    if (partition.hasListedDeletions()) {
+      return key.proposal()
+          .map(each -> Ruling.of(each, partition.acceptance().orElseThrow()))
+          .orElse(Ruling.undecided(Ground.BACKUP_AGAINST_PLAN));
+    }
     Optional<Decision> ofBackup = key.isProven() ? key.proposal() : Optional.empty();
     Optional<Decision> proven =
         partition.correct().isEmpty()
@@ -138,14 +143,15 @@ public final class Decisions {
    *
    * @param namesValue whether the row chooses a value by its offset
    */
-  public void takeRow(SavedKey key, Decision decision, boolean namesValue, AnswerCheck check) {
+  void takeRow(SavedKey key, Decision decision, boolean namesValue, Standing standing) {
     boolean onlyExists =
         !namesValue
             && decision.isOutdated(key)
             && !store.chosen(key).equals(Optional.of(decision))
             && !ofComparison(key).decision().equals(Optional.of(decision));
     choose(key, onlyExists ? Optional.empty() : Optional.of(decision), false);
-    store.set(key, Mark.TABLE_IS_CHECKED, check.isEnough());
+    store.set(key, Mark.TABLE_IS_CHECKED, standing == Standing.CHECKED);
+    store.set(key, Mark.TABLE_IS_UNCHECKED, standing == Standing.UNCHECKED);
   }
 
   public void putBack(SavedKey key, Decision decision) {
@@ -168,12 +174,28 @@ public final class Decisions {
    *
    * @param isListed empty if the list leaves that open
    */
-  public void takeListed(SavedKey key, Optional<Boolean> isListed, AnswerCheck check) {
+  void takeListed(
+      SavedKey key, Optional<Boolean> isListed, Standing standing, boolean isLikeReplica) {
     if (isListed.orElse(false)) {
       store.set(key, Mark.ONCE_KEPT, true);
     }
     store.set(key, Mark.LISTED, isListed.orElse(false));
     store.set(key, Mark.UNLISTED, !isListed.orElse(true));
-    store.set(key, Mark.LIST_IS_CHECKED, check.isEnough());
+    store.set(key, Mark.LIST_IS_CHECKED, standing == Standing.CHECKED);
+    store.set(key, Mark.LIST_IS_UNCHECKED, standing == Standing.UNCHECKED);
+    store.set(key, Mark.LIST_IS_LIKE_REPLICA, isLikeReplica);
+  }
+
+  /** Of the answers that decide a key. They agree, so the better one counts. */
+  Standing standingOf(SavedKey key) {
+    boolean hasList = store.has(key, Mark.LISTED) || store.has(key, Mark.UNLISTED);
+    if (store.has(key, Mark.TABLE_IS_CHECKED)
+        || (hasList && store.has(key, Mark.LIST_IS_CHECKED))) {
+      return Standing.CHECKED;
+    }
+    return store.has(key, Mark.TABLE_IS_UNCHECKED)
+            || (hasList && store.has(key, Mark.LIST_IS_UNCHECKED))
+        ? Standing.UNCHECKED
+        : Standing.DOUBTED;
   }
 }

@@ -201,7 +201,7 @@ public final class DisputedKeys {
     return count;
   }
 
-  private static byte[] encoded(Record record) {
+  static byte[] encoded(Record record) {
     Block out =
         new Block()
             .putLong(record.offset())
@@ -218,16 +218,19 @@ public final class DisputedKeys {
     if (cells.get(row, column) == 0) {
       return Optional.empty();
     }
-    Block in = new Block(scratch.get(cells.get(row, column) - 1));
-    return Optional.of(
-        new Record(
-            in.getLong(),
-            in.getLong(),
-            in.getInt(),
-            (byte) in.getInt(),
-            Optional.of(key),
-            getNullable(in),
-            in.getList(() -> new RecordHeader(in.getBytes(), getNullable(in)))));
+    return Optional.of(decoded(scratch.get(cells.get(row, column) - 1), key));
+  }
+
+  static Record decoded(byte[] encoded, Bytes key) {
+    Block in = new Block(encoded);
+    return new Record(
+        in.getLong(),
+        in.getLong(),
+        in.getInt(),
+        (byte) in.getInt(),
+        Optional.of(key),
+        getNullable(in),
+        in.getList(() -> new RecordHeader(in.getBytes(), getNullable(in))));
   }
 
   private static void putNullable(Block out, Optional<Bytes> bytes) {

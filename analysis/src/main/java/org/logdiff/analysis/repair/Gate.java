@@ -25,20 +25,16 @@ public final class Gate {
    * @param writesAll whether somebody has asked for the writes; otherwise the least repair is made
    * @param hasJournal whether the writer can tell its earlier records from those of producers
    * @param isAttended whether a person is at the terminal, who then approves any new answer
-   * @param grownTopics those that seem to have got more partitions since their keys were written
    */
   public record Request(
-      boolean writesAll,
-      boolean hasJournal,
-      boolean isAttended,
-      Predicate<SavedKey> isWanted,
-      Set<String> grownTopics) {}
+      boolean writesAll, boolean hasJournal, boolean isAttended, Predicate<SavedKey> isWanted) {}
 
   private final Decisions decisions;
   private final AnswerStore store;
   private final Optional<PresentLogs> logs;
   private final Request request;
   private final Routes routes;
+  private final Set<String> grownTopics;
   private long digest;
   private boolean needsApproval;
   private boolean restsOnLogs;
@@ -54,8 +50,17 @@ public final class Gate {
     this.logs = logs;
     this.request = request;
     store = decisions.store();
+    grownTopics = AddedPartitions.grownTopics(decisions);
     routes = new Routes(decisions, this::isSuperseded);
     forEach(this::examine);
+  }
+
+  /**
+   * The topics that seem to have got more partitions since their keys were written. {@link
+   * ListedDeletions} need no approval for that, because their script searches those partitions.
+   */
+  public Set<String> grownTopics() {
+    return grownTopics;
   }
 
   public Routes routes() {
@@ -197,15 +202,24 @@ public final class Gate {
         && (!store.released(key).orElse(decision).equals(decision)
             || (decision.deletes() && store.has(key, Mark.ONCE_KEPT)))) {
       return Concern.AGAINST_EARLIER_CHANGE;
-    } else if (means == Means.WRITE && request.grownTopics().contains(key.topic())) {
+    } else if (means == Means.WRITE
+        && grownTopics.contains(key.topic())
+        && !decisions.partitionOf(key).hasListedDeletions()) {
       return Concern.PARTITIONS_ADDED;
     } else if (!ruling.isOfOwners() || decisions.ofComparison(key).decision().isPresent()) {
       return null;
-    } else if (!store.has(
-        key, ruling.ground() == Ground.TABLE ? Mark.TABLE_IS_CHECKED : Mark.LIST_IS_CHECKED)) {
+    }
+    Standing standing = decisions.standingOf(key);
+    if (standing == Standing.DOUBTED) {
+      return Concern.DOUBTED;
+    } else if (proposal.isEmpty()) {
+      return Concern.NO_PROPOSAL;
+    } else if (standing == Standing.UNCHECKED) {
       return Concern.UNCHECKED;
     }
-    return proposal.isEmpty() ? Concern.NO_PROPOSAL : null;
+    return ruling.ground() == Ground.LIST && store.has(key, Mark.LIST_IS_LIKE_REPLICA)
+        ? Concern.LIST_LIKE_REPLICA
+        : null;
   }
 
   private void examine(KeyChange change) throws BadInput {
@@ -245,7 +259,9 @@ public final class Gate {
       hasNewAnswers |= isNew && ruling.isOfOwners();
       needsApproval |=
           mayBeDeleted
-              || (isNew && (concern != null || (request.isAttended() && ruling.isOfOwners())));
+              || (isNew
+                  && ((concern != null && concern.needsApproval())
+                      || (request.isAttended() && ruling.isOfOwners())));
     }
     if (logs.isPresent()) {
       checkCompaction(change, mayBeDeleted);

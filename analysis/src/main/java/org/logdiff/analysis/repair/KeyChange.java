@@ -6,7 +6,7 @@ import java.util.Optional;
  * One line of a change.
  *
  * @param today what the leader serves; empty if that is a newer value, or is not known
- * @param concern why a person has to approve this line
+ * @param concern why a person should look at this line
  */
 public record KeyChange(
     SavedKey key, Ruling ruling, Optional<Decision> today, Means means, Optional<Concern> concern) {
@@ -31,7 +31,15 @@ public record KeyChange(
     AGAINST_EARLIER_CHANGE,
     /** Kafka's default partitioner would send the topic's keys to other partitions today. */
     PARTITIONS_ADDED,
+    DOUBTED,
     NO_PROPOSAL,
-    UNCHECKED
+    UNCHECKED,
+    /** A true list is like that too whenever one replica is right. */
+    LIST_LIKE_REPLICA;
+
+    /** The others are only said, because nothing speaks against the answer. */
+    boolean needsApproval() {
+      return this != UNCHECKED && this != LIST_LIKE_REPLICA;
+    }
   }
 }

@@ -1,80 +1,168 @@
 package org.logdiff.analysis.repair;
 
-import java.util.Arrays;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.logdiff.analysis.replica.key.KeyHash;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.replica.key.KeyIndex;
+import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.Record;
 
 /**
- * The gate of the scripts that carry their own tombstones. Running such a script accepts them, so
- * it only finds in the backup each value that they delete, and fails if that backup cannot be read.
+ * The tombstones that a script carries, as keys for the gate. Each key gets the records that the
+ * script's backup has of it, and its deletion is proposed unless that backup contradicts it.
  */
-public final class ListedDeletions {
-  /** Takes the keys of one partition, each once. */
-  public interface Listener {
-    /**
-     * @param value the newest that a replica serves; empty if none serves one
-     * @param brokers those that serve a value
-     */
-    void accept(Bytes key, Optional<Bytes> value, List<Integer> brokers);
+public final class ListedDeletions implements SavedKeys, AutoCloseable {
+  private static final int KEY = 0;
+  private static final int PARTITION = 1;
+
+  /** A column for each replica follows, with its record's address plus one, or 0. */
+  private static final int RECORDS = 2;
+
+  private record Part(ScopedPartition partition, String topicId, List<Integer> brokers) {}
+
+  private final Path path;
+  private final Copies backup;
+  private final Scratch scratch;
+  private final Function<Bytes, String> readable;
+  private final List<Part> parts = new ArrayList<>();
+  private final Map<String, Integer> partNumbers = new HashMap<>();
+  private final KeyIndex index;
+  private final LongTable cells;
+  private final BitSet writtenSince = new BitSet();
+
+  /**
+   * @param path where the caller saves the values
+   */
+  public ListedDeletions(
+      Path path, Copies backup, int mostKeys, Scratch scratch, Function<Bytes, String> readable) {
+    this.path = path;
+    this.backup = backup;
+    this.scratch = scratch;
+    this.readable = readable;
+    index = new KeyIndex(PagePool.unlimited(), mostKeys);
+    cells =
+        new LongTable(
+            PagePool.unlimited(),
+            RECORDS + backup.directories().values().stream().mapToInt(Map::size).max().orElse(0));
   }
 
-  private ListedDeletions() {}
-
-  public static void find(Copies backup, String partition, List<Bytes> keys, Listener listener)
-      throws BadInput {
-    try (KeyIndex index = new KeyIndex(PagePool.unlimited(), keys.size())) {
-      keys.forEach(key -> index.add(KeyHash.of(key)));
-      Map<Integer, long[]> valueOffsets = new TreeMap<>();
-      for (int broker : backup.brokersOf(partition)) {
-        long[] offsets = new long[keys.size()];
-        Arrays.fill(offsets, SavedKey.NONE);
-        valueOffsets.put(broker, offsets);
-        backup.read(
-            partition,
-            broker,
-            (found, isCommitted) -> {
-              int key = index.numberOf(KeyHash.of(found.record().key().orElseThrow()));
-              if (key >= 0 && isCommitted) {
-                offsets[key] =
-                    found.record().isTombstone() ? SavedKey.NONE : found.record().offset();
-              }
-            });
-      }
-      BitSet done = new BitSet();
-      for (int broker : valueOffsets.keySet()) {
-        backup.read(
-            partition,
-            broker,
-            (found, isCommitted) -> {
-              Bytes bytes = found.record().key().orElseThrow();
-              int key = index.numberOf(KeyHash.of(bytes));
-              if (key >= 0
-                  && !done.get(key)
-                  && found.record().offset()
-                      == valueOffsets.values().stream()
-                          .mapToLong(each -> each[key])
-                          .max()
-                          .orElseThrow()) {
-                done.set(key);
-                listener.accept(
-                    bytes,
-                    found.record().value(),
-                    valueOffsets.keySet().stream()
-                        .filter(id -> valueOffsets.get(id)[key] >= 0)
-                        .toList());
-              }
-            });
-      }
-      keys.stream()
-          .filter(key -> !done.get(index.numberOf(KeyHash.of(key))))
-          .forEach(key -> listener.accept(key, Optional.empty(), List.of()));
+  /** All keys are added before {@link #readBackup}. */
+  public void add(ScopedPartition partition, String topicId, Bytes key) throws BadInput {
+    String name = partition.name();
+    if (partNumbers.putIfAbsent(name, parts.size()) == null) {
+      parts.add(new Part(partition, topicId, backup.brokersOf(name)));
     }
+    if (index.add(SavedIndex.hash(SavedIndex.name(name, key)))) {
+      int row = cells.add(1);
+      cells.set(row, KEY, scratch.put(key.toArray()));
+      cells.set(row, PARTITION, partNumbers.get(name));
+    }
+  }
+
+  /** -1 for a key that is not listed. */
+  public int numberOf(String partition, Bytes key) {
+    return index.numberOf(SavedIndex.hash(SavedIndex.name(partition, key)));
+  }
+
+  public void readBackup() throws BadInput {
+    for (Part part : parts) {
+      for (int r = 0; r < part.brokers().size(); r++) {
+        read(part.partition(), part.brokers().get(r), RECORDS + r);
+      }
+    }
+  }
+
+  private void read(ScopedPartition partition, int broker, int column) throws BadInput {
+    backup.read(
+        partition.name(),
+        broker,
+        (found, isCommitted) -> {
+          int row = numberOf(partition.name(), found.record().key().orElseThrow());
+          if (row >= 0 && found.record().offset() >= partition.comparedOffset()) {
+            writtenSince.set(row);
+          } else if (row >= 0 && isCommitted) {
+            cells.set(row, column, scratch.put(DisputedKeys.encoded(found.record())) + 1);
+          }
+        });
+  }
+
+  private SavedKey keyAt(int row) {
+    Part part = parts.get(cells.getInt(row, PARTITION));
+    ScopedPartition partition = part.partition();
+    Bytes key = Bytes.copyOf(scratch.get(cells.get(row, KEY)));
+    List<SavedKey.Version> versions =
+        IntStream.range(0, part.brokers().size())
+            .mapToObj(r -> version(part.brokers().get(r), key, cells.get(row, RECORDS + r)))
+            .toList();
+    // A lost tombstone is proven by a replica without the value. A misdirected one leaves the value
+    // on all.
+    boolean isContradicted =
+        partition.acceptance().orElseThrow() == Ruling.Ground.COMPARISON
+            && !writtenSince.get(row)
+            && versions.stream().allMatch(each -> each.value().isPresent());
+    return new SavedKey(
+        row,
+        partition.topic(),
+        partition.partition(),
+        part.topicId(),
+        key,
+        readable.apply(key),
+        partition.comparedOffset(),
+        versions,
+        isContradicted ? OptionalLong.empty() : OptionalLong.of(SavedKey.NONE),
+        false,
+        false);
+  }
+
+  private SavedKey.Version version(int broker, Bytes key, long cell) {
+    Optional<Record> record =
+        cell == 0
+            ? Optional.empty()
+            : Optional.of(DisputedKeys.decoded(scratch.get(cell - 1), key));
+    Optional<Bytes> value = record.flatMap(Record::value);
+    return new SavedKey.Version(
+        "broker-" + broker,
+        broker,
+        false,
+        record.map(Record::offset).orElse((long) SavedKey.NONE),
+        record.map(Record::timestamp).orElse((long) SavedKey.NONE),
+        value,
+        value.map(readable).orElse(""),
+        record.map(Record::headers),
+        Optional.empty());
+  }
+
+  @Override
+  public Path path() {
+    return path;
+  }
+
+  @Override
+  public int size() {
+    return cells.size();
+  }
+
+  @Override
+  public void forEach(Listener listener) throws IOException {
+    for (int row = 0; row < size(); row++) {
+      listener.accept(keyAt(row));
+    }
+  }
+
+  @Override
+  public void close() {
+    index.close();
+    cells.close();
   }
 }

@@ -12,6 +12,8 @@ public record Ruling(Optional<Decision> decision, Ground ground) {
     TABLE,
     LIST,
     PUT_BACK,
+    /** The list in which an owner confirms what misdirected tombstones have left behind. */
+    CANDIDATES,
     /** The answer to the one question about a framework's application. */
     APPLICATION,
     /** The answer none, which allows a rebuild and never a write. */

@@ -19,5 +19,12 @@ public interface SavedKeys {
 
   void forEach(Listener listener) throws IOException;
 
-  void forEachOf(String topic, Listener listener) throws IOException;
+  default void forEachOf(String topic, Listener listener) throws IOException {
+    forEach(
+        key -> {
+          if (key.topic().equals(topic)) {
+            listener.accept(key);
+          }
+        });
+  }
 }

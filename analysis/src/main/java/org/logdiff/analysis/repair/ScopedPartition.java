@@ -12,7 +12,8 @@ import java.util.Set;
  * @param plan empty if the saved file is not that of the script's plan
  * @param begun the route that an earlier run has taken. It stays, because the saved file no longer
  *     shows what the replicas have.
- * @param acceptance the answer that accepted all that the sources have, if there was one
+ * @param acceptance the answer that accepted all that the sources have, if there was one; or who
+ *     has chosen the {@link ListedDeletions}
  */
 public record ScopedPartition(
     String topic,
@@ -30,6 +31,12 @@ public record ScopedPartition(
 
   public boolean isOfFramework() {
     return plan.flatMap(RepairScope::application).isPresent();
+  }
+
+  boolean hasListedDeletions() {
+    return acceptance
+        .filter(each -> each == Ruling.Ground.COMPARISON || each == Ruling.Ground.CANDIDATES)
+        .isPresent();
   }
 
   Set<Integer> sources() {

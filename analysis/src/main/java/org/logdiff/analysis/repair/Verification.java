@@ -1,5 +1,7 @@
 package org.logdiff.analysis.repair;
 
+import static org.logdiff.analysis.repair.BadInput.keys;
+
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -127,10 +129,6 @@ public final class Verification {
         }
       }
     }
-  }
-
-  private static String keys(long count) {
-    return count + (count == 1 ? " key" : " keys");
   }
 
   private void report() throws IOException {

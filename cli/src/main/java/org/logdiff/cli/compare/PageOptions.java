@@ -8,13 +8,13 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.decide.DecisionTable;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.step.DecisionTable;
 import picocli.CommandLine.Option;
 
 /** Files for people that are written beside the results. */

@@ -19,8 +19,13 @@ import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.cli.output.decode.RecordDecoder;
 
 /** Reads what the operator has given: tables, lists, and directories of both. */
-final class Answers {
+public final class Answers {
   private static final Pattern WITH_TOPIC = Pattern.compile("([\\w.-]+)=(.+)");
+
+  /**
+   * @param skipped the files of a directory that have no topic's name
+   */
+  public record Read(List<FilledTable.Read> tables, List<KeyList.Read> lists, List<Path> skipped) {}
 
   /** A file, and the topic that the operator has named for it. */
   private record Given(TextFile file, Optional<String> topic, Optional<Character> tableDelimiter) {}
@@ -29,8 +34,9 @@ final class Answers {
   private final Path scratch;
   private final Set<String> topics = new TreeSet<>();
   private final List<Given> files = new ArrayList<>();
+  private final List<Path> skipped = new ArrayList<>();
 
-  Answers(Decisions decisions, List<String> answers, Path scratch) throws IOException {
+  public Answers(Decisions decisions, List<String> answers, Path scratch) throws IOException {
     this.scratch = scratch;
     this.decisions = decisions;
     decisions.scope().values().forEach(each -> topics.add(each.topic()));
@@ -39,25 +45,33 @@ final class Answers {
       if (named.matches() && !Files.exists(Path.of(answer))) {
         add(path(named.group(2)), Optional.of(named.group(1)));
       } else if (Files.isDirectory(path(answer))) {
-        try (Stream<Path> entries = Files.list(path(answer))) {
-          for (Path entry : entries.sorted().toList()) {
-            if (topicInName(entry).isPresent()) {
-              add(entry, topicInName(entry));
-            }
-          }
-        }
+        addDirectory(path(answer));
       } else {
         add(path(answer), Optional.empty());
       }
     }
-    if (files.isEmpty() && !answers.isEmpty()) {
-      throw new BadInput(
-          "No file in "
-              + answers.get(0)
-              + " has the name of a topic with disputed keys, as in TOPIC.txt.");
-    }
+
     // A table settles the lists before it, and must not hide one that came with it.
     files.sort(Comparator.comparing(each -> each.tableDelimiter().isEmpty()));
+  }
+
+  private void addDirectory(Path directory) throws IOException {
+    int earlier = files.size();
+    try (Stream<Path> entries = Files.list(directory)) {
+      for (Path entry : entries.sorted().toList()) {
+        if (topicInName(entry).isPresent()) {
+          add(entry, topicInName(entry));
+        } else {
+          skipped.add(entry);
+        }
+      }
+    }
+    if (files.size() == earlier) {
+      throw new BadInput(
+          "No file in "
+              + directory
+              + " has the name of a topic with disputed keys, as in TOPIC.txt.");
+    }
   }
 
   /** No shell has seen a path that was typed at the prompt. */
@@ -81,15 +95,15 @@ final class Answers {
         .findFirst();
   }
 
-  /** Returns the sentences that say what each file has decided. */
-  List<String> apply(FreshCopies copies, RecordDecoder decoder) throws IOException {
+  public Read read(FreshCopies copies, RecordDecoder decoder) throws IOException {
     Decision[] ofTables = new Decision[decisions.saved().size()];
     Set<String> listedTopics = new TreeSet<>();
-    List<String> sentences = new ArrayList<>();
+    List<FilledTable.Read> tables = new ArrayList<>();
+    List<KeyList.Read> lists = new ArrayList<>();
     for (Given given : files) {
       TextFile file = given.file();
       if (given.tableDelimiter().isPresent()) {
-        sentences.addAll(
+        tables.add(
             FilledTable.read(file, given.tableDelimiter().get(), decisions, ofTables, copies));
 
         continue;
@@ -107,10 +121,10 @@ final class Answers {
         }
         List<ListLayout> layouts =
             ListLayout.of(file, Optional.of(topic).filter(any -> !inRows.isEmpty()));
-        sentences.addAll(new KeyList(topic, decisions, decoder).decide(layouts, copies));
+        lists.add(new KeyList(topic, decisions, decoder).read(layouts, copies));
       }
     }
-    return sentences;
+    return new Read(tables, lists, skipped);
   }
 
   private String topicOf(Given list) throws BadInput {

@@ -1,8 +1,8 @@
 package org.logdiff.cli.decide;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -11,20 +11,32 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.AnswerCheck;
 import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.ControlId;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.Digests;
 import org.logdiff.analysis.repair.SavedIndex;
 import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.analysis.repair.TableCheck;
+import org.logdiff.cli.output.csv.Cells;
 
 /**
  * Reads the owners' table. A row is found by its id, and counts only if its key fits that id. Rows
  * may be sorted or removed, and columns moved.
  */
-final class FilledTable {
+public final class FilledTable {
+  /**
+   * @param unfit how many rows have a key that does not fit their id
+   * @param unused how many are about a key that is not to be decided now
+   */
+  public record Read(Path file, TableCheck.Result checked, long unfit, long unused) {}
+
+  public static final String ID = "id";
+  public static final String DECISION = "decision";
+  public static final String PROPOSAL = "proposal";
+  public static final String KEY = "key";
+
   private static final String ACCEPT = "accept";
   private static final Pattern PADDING =
       Pattern.compile("[\\s\\p{Z}\\p{Cf}\\p{Cc}\\p{Pi}\\p{Pf}'\">]+");
@@ -41,11 +53,11 @@ final class FilledTable {
   private final BitSet converted = new BitSet();
   private final Digests shownKeys = new Digests();
   private final BitSet showsSavedKey = new BitSet();
-  private final ControlRows controls = new ControlRows();
+  private final TableCheck check;
+  private final int[] groups;
   private final Decision[] ofThisRun;
   private List<String> head;
-  private long count;
-  private long unchecked;
+
   private long unfit;
   private long unused;
 
@@ -55,8 +67,15 @@ final class FilledTable {
     this.ofThisRun = ofThisRun;
     wordsByKey = new String[decisions.saved().size()];
     lineByKey = new long[wordsByKey.length];
+    groups = new int[wordsByKey.length];
+    check = new TableCheck(decisions);
     exactKeyCells = new long[wordsByKey.length];
     roughKeyCells = new long[wordsByKey.length];
+  }
+
+  /** See {@link ControlId#group}. */
+  public static int groupOf(String topic, String key) {
+    return ControlId.groupOf(topic, Cells.formOf(key).name());
   }
 
   /** Empty unless the file has the table's head, which may stand below a title. */
@@ -77,24 +96,25 @@ final class FilledTable {
   }
 
   /**
-   * Returns the sentences that say what the table has decided.
-   *
    * @param ofThisRun by key, what the other tables say that were given together with this one
    */
-  static List<String> read(
+  static Read read(
       TextFile file, char delimiter, Decisions decisions, Decision[] ofThisRun, FreshCopies copies)
       throws IOException {
     FilledTable table = new FilledTable(file, decisions, ofThisRun);
     try (SavedIndex ids = new SavedIndex(decisions.saved(), table::index)) {
       file.readRows(delimiter, (cells, line) -> table.take(cells, line, ids));
     }
-    table.controls.check(file.path(), decisions, copies);
+    if (table.check.hasWrongControls()) {
+      table.check.check(file.path(), copies.ifPossible());
+    }
     decisions.saved().forEach(table::answer);
-    return table.sentences();
+    return table.result();
   }
 
   private String index(SavedKey key) {
     shownKeys.add(shown(key));
+    groups[key.number()] = groupOf(key.topic(), key.readable());
     return key.id();
   }
 
@@ -112,35 +132,17 @@ final class FilledTable {
     return FRAGILE.matcher(key).replaceAll("").toLowerCase(Locale.ROOT);
   }
 
-  private List<String> sentences() throws BadInput {
-    if (count == 0 && unfit == 0 && unused > 0) {
+  private Read result() throws BadInput {
+    if (check.result().rows() == 0 && unfit == 0 && unused > 0) {
       throw new BadInput(
           "No row of %s is about a key that is to be decided now, so the table is of other partitions or of another repair. To correct a repair that is done, give its saved file with --write-keys."
               .formatted(file.path()));
     }
-    List<String> sentences = new ArrayList<>();
-    sentences.add(
-        file.path() + " answers for " + ChangeText.keys(count) + "." + controls.sentence());
-    if (unchecked > 0) {
-      sentences.add(
-          "  The answer could not be checked for %s, because the rows say accept, or too few control rows with such keys are filled in."
-              .formatted(ChangeText.keys(unchecked)));
-    }
-    if (unfit > 0) {
-      sentences.add(
-          "  %s not used, because the column key was changed there."
-              .formatted(Phrases.count(unfit, "row is", "rows are")));
-    }
-    if (unused > 0) {
-      sentences.add(
-          "  %s no longer disputed, or not part of this run."
-              .formatted(Phrases.count(unused, "key of the table is", "keys of the table are")));
-    }
-    return sentences;
+    return new Read(file.path(), check.result(), unfit, unused);
   }
 
   private static boolean isHead(List<String> cells) {
-    return cells.contains(BlankTable.ID) && cells.contains(BlankTable.DECISION);
+    return cells.contains(ID) && cells.contains(DECISION);
   }
 
   private static String plain(String cell) {
@@ -158,21 +160,23 @@ final class FilledTable {
 
   /** As it stands there; empty if the table has no such column. */
   private Optional<String> keyCell(List<String> cells) {
-    return Optional.of(head.indexOf(BlankTable.KEY))
+    return Optional.of(head.indexOf(KEY))
         .filter(index -> index >= 0)
         .map(index -> index < cells.size() ? Cells.bare(cells.get(index)) : "");
   }
 
   private void take(List<String> cells, long line, SavedIndex ids) throws BadInput {
-    int number = head == null ? -1 : ids.numberOf(cell(cells, BlankTable.ID));
+    int number = head == null ? -1 : ids.numberOf(cell(cells, ID));
     if (number < 0) {
       takeOther(cells, line);
       return;
     }
-    String words = cell(cells, BlankTable.DECISION);
-    if (words.equals(ACCEPT)) {
+    String words = cell(cells, DECISION);
+    if (words.startsWith(Decision.KEEP_WORD)) {
+      check.noteKeep(groups[number]);
+    } else if (words.equals(ACCEPT)) {
       accepted.set(number);
-      words = cell(cells, BlankTable.PROPOSAL);
+      words = cell(cells, PROPOSAL);
       if (words.isEmpty()) {
         throw new BadInput(
             file.path(), line, "this row has no proposal to accept. Write keep or delete.");
@@ -196,6 +200,9 @@ final class FilledTable {
               roughKeyCells[number] = hash(roughly(key));
               showsSavedKey.set(number, shownKeys.indexOf(key) >= 0);
               converted.set(number, ListEntries.CONVERTED.matcher(key).matches());
+              if (!key.isEmpty() && Cells.hasNeedlessApostrophe(cells.get(head.indexOf(KEY)))) {
+                check.noteOldForm();
+              }
             });
   }
 
@@ -203,13 +210,15 @@ final class FilledTable {
   private void takeOther(List<String> given, long line) throws BadInput {
     List<String> cells = given.stream().map(FilledTable::plain).toList();
     if (isHead(cells)) {
-      if (Collections.frequency(cells, BlankTable.DECISION) > 1) {
+      if (Collections.frequency(cells, DECISION) > 1) {
         throw new BadInput(
             file.path(), line, "two columns have the name decision. Remove one of them.");
       }
       head = cells;
-    } else if (head != null && !cell(cells, BlankTable.DECISION).isEmpty()) {
-      String id = cell(cells, BlankTable.ID);
+    } else if (head != null && cell(cells, DECISION).isEmpty()) {
+      ControlId.parse(cell(cells, ID)).ifPresent(check::skipControl);
+    } else if (head != null) {
+      String id = cell(cells, ID);
       if (!ControlId.ANY_ID.matcher(id).matches()) {
         throw new BadInput(
             file.path(),
@@ -217,11 +226,14 @@ final class FilledTable {
             "no key has the id \"%s\". Leave the ids as they are.".formatted(id));
       }
       Optional<ControlId> control = ControlId.parse(id);
-      String words = cell(cells, BlankTable.DECISION);
+      String words = cell(cells, DECISION);
       if (control.isEmpty()) {
         unused++;
       } else if (words.equals(Decision.DELETE_WORD) || words.startsWith(Decision.KEEP_WORD)) {
-        controls.add(control.get(), !words.equals(Decision.DELETE_WORD), keyCell(given).orElse(id));
+        check.addControl(
+            control.get(), !words.equals(Decision.DELETE_WORD), keyCell(given).orElse(id));
+      } else {
+        check.skipControl(control.get());
       }
     }
   }
@@ -250,11 +262,15 @@ final class FilledTable {
     if (decisions.partitionOf(key) == null) {
       unused++;
       return;
-    } else if (!fits(key)) {
+    }
+    Optional<Decision> decision = Decision.named(words, key);
+    if (!fits(key)) {
+      if (decision.isPresent()) {
+        check.passOver(key, decision.get(), file.path(), lineByKey[key.number()]);
+      }
       unfit++;
       return;
     }
-    Optional<Decision> decision = Decision.named(words, key);
     if (decision.isEmpty()) {
       throw new BadInput(
           file.path(),
@@ -275,12 +291,21 @@ final class FilledTable {
           "another table or sheet has another decision for key %s.".formatted(key.readable()));
     }
     ofThisRun[number] = decision.get();
-    // A lookup of a key that the spreadsheet has changed fails, even if those of the controls work.
-    boolean isIntact = exactKeyCells[number] == 0 || exactKeyCells[number] == hash(shown(key));
-    AnswerCheck check = isIntact && !accepted.get(number) ? controls.of(key) : new AnswerCheck();
-    decisions.takeRow(
-        key, decision.get(), !accepted.get(number) && !words.equals(Decision.KEEP_WORD), check);
-    unchecked += check.isEnough() ? 0 : 1;
-    count++;
+    check.take(
+        new TableCheck.Row(
+            key,
+            groups[number],
+            decision.get(),
+            !accepted.get(number) && !words.equals(Decision.KEEP_WORD),
+            accepted.get(number),
+            keyCellOf(key)));
+  }
+
+  private TableCheck.KeyCell keyCellOf(SavedKey key) {
+    long cell = exactKeyCells[key.number()];
+    if (cell == 0) {
+      return TableCheck.KeyCell.ABSENT;
+    }
+    return cell == hash(shown(key)) ? TableCheck.KeyCell.INTACT : TableCheck.KeyCell.CHANGED;
   }
 }

@@ -17,27 +17,27 @@ import org.logdiff.format.disk.EvidenceView;
  *
  * @param directory null if nothing is fetched yet
  */
-record FreshCopies(EvidenceView view, Path directory, boolean canBeFetched) {
+public record FreshCopies(EvidenceView view, Path directory, boolean canBeFetched) {
   private static final String PREFIX = "broker-";
 
   /** Asks the script to fetch the replicas, and to run the step again. */
-  static final class Needed extends IOException {
+  public static final class Needed extends IOException {
     private static final long serialVersionUID = 1L;
   }
 
-  void require() throws Needed {
+  public void require() throws Needed {
     if (directory == null && canBeFetched) {
       throw new Needed();
     }
   }
 
-  Optional<Copies> ifPossible() throws IOException {
+  public Optional<Copies> ifPossible() throws IOException {
     require();
     return directory == null ? Optional.empty() : Optional.of(in(view, directory));
   }
 
   /** What {@code logdiff collect --whole} has written into a directory. */
-  static Copies in(EvidenceView view, Path directory) throws IOException {
+  public static Copies in(EvidenceView view, Path directory) throws IOException {
     Map<String, Map<Integer, Path>> replicas = new HashMap<>();
     try (Stream<Path> entries = Files.walk(directory, 2, FileVisitOption.FOLLOW_LINKS)) {
       for (Path entry : entries.skip(1).filter(Files::isDirectory).toList()) {

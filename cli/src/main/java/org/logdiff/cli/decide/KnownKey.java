@@ -12,8 +12,9 @@ import org.logdiff.format.batch.RecordHeader;
  *
  * @param readable empty if the key is neither text nor decoded
  */
-record KnownKey(Bytes bytes, Optional<String> readable) {
-  static KnownKey of(RecordDecoder decoder, String topic, Bytes key, List<RecordHeader> headers) {
+public record KnownKey(Bytes bytes, Optional<String> readable) {
+  public static KnownKey of(
+      RecordDecoder decoder, String topic, Bytes key, List<RecordHeader> headers) {
     return new KnownKey(
         key, ReadableKeys.of(decoder, topic, key, headers).or(() -> ReadableKeys.text(key)));
   }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.Digests;
 
-/** A column of a list, and the spelling in which it has all undisputed keys of a topic. */
+/** A column of a list, and the spelling in which it has the undisputed keys of a topic. */
 record ListColumn(ListLayout layout, int index, Spelling spelling) {
   private record Match(ListColumn column, List<KnownKey> missing, long found) {}
 
@@ -26,10 +26,7 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
             .noneMatch(each -> Character.isISOControl(each) || (each > '~' && !file.isUnicode()));
   }
 
-  /**
-   * Finds the columns that have the undisputed keys. Nothing else shows that a key is absent
-   * because it does not exist.
-   */
+  /** Finds the columns that have the undisputed keys, or else the one that has the most. */
   static List<ListColumn> find(List<ListLayout> layouts, String topic, List<KnownKey> undisputed)
       throws IOException {
     List<Match> matches = new ArrayList<>();
@@ -56,12 +53,13 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
     List<ListColumn> whole =
         matches.stream().filter(each -> each.missing().isEmpty()).map(Match::column).toList();
     if (whole.isEmpty()) {
-      throw incomplete(matches.get(0), topic);
+      checkRowsOfMissingKeys(matches.get(0));
+      return List.of(matches.get(0).column());
     }
     return whole;
   }
 
-  private static BadInput incomplete(Match best, String topic) throws IOException {
+  private static void checkRowsOfMissingKeys(Match best) throws IOException {
     ListLayout layout = best.column().layout();
     Set<String> missing =
         best.missing().stream()
@@ -76,14 +74,6 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
                 "this row cannot be divided into cells like the others. Export the list again, with proper quoting or with the keys alone.");
           }
         });
-    return new BadInput(
-        "%s lacks %s of %s keys that every replica of %s has, such as %s. So it may lack live keys that are disputed too. It is cut short, older than the comparison or changed by a spreadsheet. Export it again."
-            .formatted(
-                layout.file().path(),
-                best.missing().size(),
-                best.missing().size() + best.found(),
-                topic,
-                missing.iterator().next()));
   }
 
   private static List<Match> match(ListLayout layout, Spelling spelling, List<KnownKey> undisputed)

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.repair.Digests;
@@ -49,6 +50,7 @@ final class ListEntries {
   private final Digests undisputedKeys = new Digests();
   private final Digests rough = new Digests();
   private final BitSet listed = new BitSet();
+  private final BitSet repeated = new BitSet();
   private final BitSet roughlyListed = new BitSet();
   private final Set<String> shapes = new HashSet<>();
   private final ListOrder order;
@@ -95,6 +97,7 @@ final class ListEntries {
           entryCount++;
           int index = exact.indexOf(entry);
           if (index >= 0) {
+            repeated.set(index, listed.get(index));
             listed.set(index);
             order.add(entry, undisputedKeys.indexOf(entry) < 0);
             return;
@@ -133,12 +136,20 @@ final class ListEntries {
         .isPresent();
   }
 
-  boolean has(KnownKey undisputed) {
+  /** Empty if the file could not have this undisputed key. */
+  Optional<String> entryFor(KnownKey undisputed) {
     return column
         .spelling()
         .of(undisputed)
-        .filter(text -> listed.get(exact.indexOf(text)))
-        .isPresent();
+        .filter(text -> ListColumn.canHold(column.layout().file(), text));
+  }
+
+  boolean has(String entry) {
+    return listed.get(exact.indexOf(entry));
+  }
+
+  boolean repeats(String entry) {
+    return repeated.get(exact.indexOf(entry));
   }
 
   private String roughly(String entry) {

@@ -26,7 +26,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordHeader;
 
 /** Reads the file of {@code --disputed-keys}, of this release or an earlier one, line by line. */
-final class SavedFile implements SavedKeys {
+public final class SavedFile implements SavedKeys {
   private static final ObjectMapper JSON =
       new ObjectMapper(
               JsonFactory.builder()
@@ -38,7 +38,7 @@ final class SavedFile implements SavedKeys {
   private final TextFile file;
   private final int size;
 
-  SavedFile(Path path) throws IOException {
+  public SavedFile(Path path) throws IOException {
     file = TextFile.of(path);
     if (!file.isUnicode()) {
       throw new BadInput(path + " is not in UTF-8 any more. Give the file as logdiff wrote it.");

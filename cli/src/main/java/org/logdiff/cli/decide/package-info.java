@@ -1,5 +1,5 @@
 /**
- * Reads the saved values and the owners' answers for the gate in {@code analysis/repair}, and
- * writes what the gate has found. It works on files only, for the scripts.
+ * Reads the saved values, the filled tables and the lists of keys. What they mean is judged in
+ * {@code analysis/repair}.
  */
 package org.logdiff.cli.decide;

@@ -256,7 +256,7 @@ final class BatchWriter {
           partition, each.message().key(), each.offset());
       if (guessed.remove(each.message().key())) {
         session.say(
-            "  Have the owner check that key. With LogAppendTime, the record of the interrupted run cannot be distinguished from an equal record of a producer.");
+            "  Have the topic's team check that key. With LogAppendTime, the record of the interrupted run cannot be distinguished from an equal record of a producer.");
       }
     }
     check(send(overwritten.stream().map(Produced::message).toList(), true));

@@ -126,7 +126,8 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
   /** For a run that only shows the steps. */
   List<String> sampleText() {
     List<String> lines =
-        new ArrayList<>(List.of("  The owners fill in a table, or list the keys that exist."));
+        new ArrayList<>(
+            List.of("  The topics' teams fill in a table, or list the keys that exist."));
     if (!sampled().isEmpty()) {
       lines.add("  Or they say whether any of these keys should exist today:");
       askedKeys()

@@ -13,9 +13,9 @@ import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.plan.NeededFact;
-import org.logdiff.cli.decide.Messages;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.step.Messages;
 import org.logdiff.cli.writer.Row;
 import org.logdiff.format.TopicPartition;
 

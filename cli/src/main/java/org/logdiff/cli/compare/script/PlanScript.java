@@ -112,7 +112,7 @@ public final class PlanScript {
             "    bash FILE --execute HOST:PORT [CLIENT.PROPERTIES]   does it; --throttle 50M limits a rebuild",
             "    bash FILE --restore HOST:PORT [CLIENT.PROPERTIES]   gives up, and undoes the changes",
             "",
-            "    --decisions [TOPIC=]FILE   the owners' table, or their list of the keys that exist",
+            "    --decisions [TOPIC=]FILE   the filled table, or a list of the keys that exist",
             "    --approve CODE             approves the change that an earlier run has shown",
             "    --write-keys SAVED_VALUES  only decides, writes and verifies the keys of that file",
             "    --only NAME                limits --write-keys to a topic or a partition",

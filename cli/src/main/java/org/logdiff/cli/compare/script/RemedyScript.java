@@ -69,7 +69,7 @@ public final class RemedyScript {
             .formatted(tool.name(), tool.version(), run.finishedAt()));
     script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
     script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. Then it reads back, and writes a producer's record again if that came between. With logdiff on the PATH, it first backs up the replicas and lists each deleted value in a change file, and compares the replicas afterwards. It can be run again. Its status is 0 only if it has left out nothing.");
+        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. Then it reads back, and writes a producer's record again if that came between. With logdiff, it first backs up the replicas, checks the keys against that backup, saves their values and shows the change. It compares the replicas afterwards if logdiff is on the PATH. It can be run again. Its status is 0 only if it has left out nothing.");
     if (!tombstones.rows().isEmpty()) {
       FixedPart.REMEDY.describe(script);
     }

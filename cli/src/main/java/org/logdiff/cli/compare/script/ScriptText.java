@@ -20,8 +20,8 @@ import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.decide.ScriptStep;
 import org.logdiff.cli.output.text.Wrapping;
+import org.logdiff.cli.step.ScriptStep;
 
 /**
  * The parts of a bash script. Whatever comes from the evidence stands in a comment, in single

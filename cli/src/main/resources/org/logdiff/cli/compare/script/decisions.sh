@@ -104,7 +104,7 @@ decide_keys() {
   done
   if [ -s "$work/undecided" ]; then
     [ -n "$(noted sampled)" ] ||
-      stop 'nothing is rebuilt without the answer of the owners for each key. Run this again with --decisions FILE when you have it.'
+      stop 'nothing is rebuilt without the answer for each key. Run this again with --decisions FILE when you have it.'
     hold "$work/undecided" 'a sample cannot decide its keys. Run this again with --decisions FILE.'
   fi
   take_routes

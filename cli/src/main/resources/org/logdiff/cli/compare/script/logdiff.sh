@@ -81,12 +81,12 @@ check_start() {
 # wrote this script does that work, provided that it is on this host.
 has_script_steps() { has_logdiff || { [ -x "$LOGDIFF_JAVA" ] && [ -e "${LOGDIFF_CLASS_PATH%%:*}" ]; }; }
 
+own_logdiff() { "$LOGDIFF_JAVA" -XX:+UseSerialGC -cp "$LOGDIFF_CLASS_PATH" org.logdiff.cli.Main "$@"; }
+
 # script_step TASK OPTION...
 script_step() {
   has_script_steps || stop 'the saved values can only be read with logdiff. Put it on the PATH, or name it in LOGDIFF.'
-  if has_logdiff; then
-    "$LOGDIFF" --script-step "$@" </dev/null
-  else
-    "$LOGDIFF_JAVA" -XX:+UseSerialGC -cp "$LOGDIFF_CLASS_PATH" org.logdiff.cli.Main --script-step "$@" </dev/null
-  fi
+  local LOGDIFF=$LOGDIFF
+  has_logdiff || LOGDIFF=own_logdiff
+  "$LOGDIFF" --script-step "$@" </dev/null
 }

@@ -4,7 +4,7 @@
 # A tombstone also deletes the key in the stores and databases that consumers fill from all
 # partitions. So a new value stops the script in any partition, and in any known serialization.
 watches_topics=true
-again='Run logdiff key again' decided_by="the owner's list of candidates"
+again='Run logdiff key again' decided_by=candidates
 
 choose_rows() {
   keys >"$work/rows"

@@ -80,7 +80,7 @@ ask_about_application() {
   local answer=yes
   remark
   [ ! -s "$work/second-cause" ] ||
-    say "The owners' answers about other topics contradict the likelier history. There may be a second cause here too."
+    say "The answers about other topics contradict the likelier history. There may be a second cause here too."
   if "$acts"; then ask $'Should the application keep what these replicas have?\nType yes to go on:'; fi
   if [ "$answer" != yes ]; then
     hold "$work/rows" 'nobody has accepted what the replicas have.'
@@ -103,7 +103,7 @@ ask_about_entries() {
   ask 'Is any of these groups or transactional ids still in use? Type none, or some if at least one is:'
   case $answer in
     none) mark_done "$step" ;;
-    some) hold "$work/rows" 'entries there are still in use. Have their owners write them again, as the question says, and then compare again with --plan-script.' ;;
-    *) stop 'nothing is rebuilt without the answer none or some. Run this again when the owners have answered.' ;;
+    some) hold "$work/rows" 'entries there are still in use. Have their applications write them again, as the question says, and then compare again with --plan-script.' ;;
+    *) stop 'nothing is rebuilt without the answer none or some. Run this again when you know it.' ;;
   esac
 }

@@ -4,7 +4,7 @@
 # misdirected.sh changes these: whether a listed key counts in all partitions of its topic, how to
 # get a new script, and who has chosen the keys.
 watches_topics=false
-again='Compare again' decided_by='the comparison'
+again='Compare again' decided_by=comparison
 
 # Notes that a check has shown a fact. misdirected.sh writes nothing without the facts that it needs.
 established() { say "$1" >>"$work/facts"; }
@@ -12,17 +12,20 @@ check_facts() { :; }
 
 choose_rows() { keys >"$work/rows"; }
 
-# The gate: logdiff finds each value in a whole backup, and writes the change file.
-back_up_before_tombstones() {
+# The gate saves each value from a whole backup, shows the change, and leaves it in $work/released.
+pass_gate() {
+  local backup saved=${journal%.journal}.jsonl LOGDIFF=$LOGDIFF
+  [ "$LOGDIFF" = none ] || has_logdiff || ! has_script_steps || LOGDIFF=own_logdiff
   partitions_in "$work/rows" >"$work/repaired"
+  has_logdiff || cp "$work/rows" "$work/released"
   if has_logdiff; then
-    if ! back_up "$work/repaired" ||
-      ! script_step tombstones "--work=$work" "--copies=$(<"$work/backup")" "--decided-by=$decided_by"; then
-      stop 'the backup is not complete, so no tombstone was written.'
-    fi
-    "$watches_topics" ||
-      printf 'To put a value back: logdiff %q --also-decided --disputed-keys %q --plan-script undo.sh; bash undo.sh --execute --write-keys %q --put-back KEY %q %q\n' \
-        "$(<"$work/backup")" "${journal%.journal}.jsonl" "${journal%.journal}.jsonl" "$BOOTSTRAP_SERVER" "$COMMAND_CONFIG"
+    back_up "$work/repaired" || stop 'the backup is not complete, so no tombstone was written.'
+    backup=$(<"$work/backup")
+    script_step tombstones "--work=$work" "--copies=$backup" "--decided-by=$decided_by" "--journal=$journal" ||
+      stop 'no tombstone was written.'
+    [ ! -t 3 ] || confirm 'Should this change be written?'
+    printf 'To put a value back: cp %q %q; logdiff %q --quiet --plan-script undo.sh; bash undo.sh --execute --write-keys %q --put-back KEY %q %q\n' \
+      "$backup.jsonl" "$saved" "$backup" "$saved" "$BOOTSTRAP_SERVER" "$COMMAND_CONFIG"
     describe
   elif [ "$LOGDIFF" = none ] && ! "$watches_topics"; then
     say 'With LOGDIFF=none, the backup is left to you. Keep the copies that were compared, which have the deleted values.'
@@ -33,10 +36,7 @@ back_up_before_tombstones() {
 }
 
 # Writes the keys that must have no new value, and the further partitions in which to look for one.
-select_keys() {
-  cp "$work/rows" "$work/keys"
-  : >"$work/searched"
-}
+select_keys() { cp "$work/rows" "$work/keys" && touch "$work/searched"; }
 
 # Prints TOPIC PARTITION once for each partition of some files of rows.
 partitions_in() { LC_ALL=C awk '!seen[$1 " " $2]++ { print $1, $2 }' "$@"; }
@@ -46,7 +46,7 @@ write_tombstones() {
   [ -s "$work/rows" ] || return 0
   [ -z "${STREAMS_READERS:-}" ] ||
     confirm "These Kafka Streams applications read the topics: $STREAMS_READERS. Are they stopped, and will they start again only with empty state directories?"
-  if "$acts"; then back_up_before_tombstones; fi
+  if "$acts"; then pass_gate; fi
   select_keys
   partitions_in "$work/rows" "$work/searched" >"$work/since"
   check_all_in_sync "$work/since"
@@ -60,7 +60,7 @@ write_tombstones() {
     return
   fi
   check_facts
-  write_rows "$work/rows" tombstones
+  write_rows "$work/released" tombstones
   "$watches_topics" || return 0
   run_writer new-values "$work/keys" "$work/searched"
   ! "$are_keys_in_use" ||

@@ -34,7 +34,7 @@ import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
-import org.logdiff.cli.decide.ScriptStep;
+import org.logdiff.cli.step.ScriptStep;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.samples.Effort;
 

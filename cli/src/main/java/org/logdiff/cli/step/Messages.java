@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

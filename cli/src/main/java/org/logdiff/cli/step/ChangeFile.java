@@ -1,21 +1,13 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.csv.CSVFormat;
-import org.logdiff.analysis.repair.Copies;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Gate;
 import org.logdiff.analysis.repair.KeyChange;
-import org.logdiff.analysis.repair.ListedDeletions;
 import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.cli.writer.Escaped;
-import org.logdiff.cli.writer.Row;
-import org.logdiff.cli.writer.RowReader;
-import org.logdiff.format.Bytes;
+import org.logdiff.cli.output.csv.Cells;
 
 /**
  * Writes the file that a colleague reviews: each key, what consumers get today and afterwards, and
@@ -61,43 +53,6 @@ final class ChangeFile {
                 change.concern().map(ChangeText::words).orElse(""));
           }
         });
-  }
-
-  /** For the tombstones that a script carries. Returns how many there are. */
-  static long write(Path rows, Copies backup, String decidedBy, Appendable out) throws IOException {
-    Cells.writeHead(out, HEAD);
-    long count = 0;
-    try (RowReader reader = new RowReader(rows)) {
-      while (reader.peek() != null) {
-        Row first = reader.peek();
-        List<Bytes> keys = new ArrayList<>();
-        while (reader.peek() != null && reader.peek().partition().equals(first.partition())) {
-          keys.add(Bytes.copyOf(Escaped.bytes(reader.take().message().key())));
-        }
-        count += keys.size();
-        ListedDeletions.find(
-            backup,
-            first.partition().toString(),
-            keys,
-            (key, value, brokers) -> {
-              try {
-                CSVFormat.RFC4180.printRecord(
-                    out,
-                    Cells.of(first.partition().topic()),
-                    first.partition().partition(),
-                    Cells.of(key),
-                    value.map(Cells::of).orElse(NO_VALUE),
-                    NO_VALUE,
-                    means(KeyChange.Means.WRITE),
-                    decidedBy,
-                    brokers.isEmpty() ? "" : "the value is on " + ChangeText.brokers(brokers));
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
-      }
-    }
-    return count;
   }
 
   private static String value(SavedKey key, Decision decision) {

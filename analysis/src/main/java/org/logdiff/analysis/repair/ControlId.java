@@ -1,11 +1,9 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.DisputedKey;
-import org.logdiff.analysis.repair.SavedIndex;
 import org.logdiff.format.Bytes;
 
 /**
@@ -14,18 +12,18 @@ import org.logdiff.format.Bytes;
  *
  * @param group stands for the rows that this control tests: those of one topic with one form of key
  */
-record ControlId(int keyHash, int group, boolean isLive) {
-  static final Pattern ANY_ID = Pattern.compile("k[0-9a-f]{20}");
+public record ControlId(int keyHash, int group, boolean isLive) {
+  public static final Pattern ANY_ID = Pattern.compile("k[0-9a-f]{20}");
 
-  static int groupOf(String topic, String key) {
-    return (topic + " " + Cells.formOf(key)).hashCode() & 0xffff;
+  public static int groupOf(String topic, String formOfKey) {
+    return (topic + " " + formOfKey).hashCode() & 0xffff;
   }
 
-  static int hashOf(String topic, Bytes key) {
+  public static int hashOf(String topic, Bytes key) {
     return (int) SavedIndex.hash(SavedIndex.name(topic, key)).low();
   }
 
-  static Optional<ControlId> parse(String id) {
+  public static Optional<ControlId> parse(String id) {
     if (!ANY_ID.matcher(id).matches()) {
       return Optional.empty();
     }
@@ -37,7 +35,7 @@ record ControlId(int keyHash, int group, boolean isLive) {
         .findFirst();
   }
 
-  String text() {
+  public String text() {
     String start = "k%08x%04x".formatted(keyHash, (group ^ keyHash) & 0xffff);
     return start
         + DisputedKey.idOf(start, isLive ? 1 : 0, Bytes.ofUtf8("control"))

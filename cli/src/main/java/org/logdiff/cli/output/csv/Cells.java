@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.output.csv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,7 +12,7 @@ import org.logdiff.cli.writer.Escaped;
 import org.logdiff.format.Bytes;
 
 /** Puts users' text into the cells of a CSV file so that a spreadsheet keeps it as it is. */
-final class Cells {
+public final class Cells {
   /** A cell of Excel holds 32,767 characters. */
   private static final int MOST_CHARS = 30_000;
 
@@ -32,7 +32,7 @@ final class Cells {
           "(?i)[-+$]?[\\d.][-+\\d.,:/ et%]{0,60}|true|false|\\d{0,2}[- ]?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[- ]?\\d{0,4}");
 
   /** How a key stands in its cell. A lookup can work for one form and fail for another. */
-  enum Form {
+  public enum Form {
     NUMBER,
     TEXT,
     /** As {@code ="007"}, which gives exactly that text. */
@@ -43,7 +43,7 @@ final class Cells {
 
   private Cells() {}
 
-  static Form formOf(String key) {
+  public static Form formOf(String key) {
     if (EXACT_NUMBER.matcher(key).matches()) {
       return Form.NUMBER;
     } else if (LIKE_VALUE.matcher(key).matches()) {
@@ -54,7 +54,7 @@ final class Cells {
         : Form.TEXT;
   }
 
-  static String of(String text) {
+  public static String of(String text) {
     return switch (formOf(text)) {
       case NUMBER, TEXT -> text;
       case CONSTANT -> "=\"" + text + "\"";
@@ -62,12 +62,16 @@ final class Cells {
     };
   }
 
-  static String of(Bytes bytes) {
-    return of(ReadableKeys.text(bytes).orElseGet(() -> Escaped.of(bytes.toArray())));
+  public static String of(Bytes bytes) {
+    return of(textOf(bytes));
+  }
+
+  public static String textOf(Bytes bytes) {
+    return ReadableKeys.text(bytes).orElseGet(() -> Escaped.of(bytes.toArray()));
   }
 
   /** A cell without what {@link #of}, or the table of release 0.6.0, has put around its text. */
-  static String bare(String cell) {
+  public static String bare(String cell) {
     String text = cell.strip();
     if (text.length() > 2 && text.startsWith("=\"") && text.endsWith("\"")) {
       return text.substring(2, text.length() - 1);
@@ -75,7 +79,12 @@ final class Cells {
     return text.startsWith("'") ? text.substring(1).strip() : text;
   }
 
-  static void writeHead(Appendable out, List<String> columns) throws IOException {
+  /** Release 0.6.0 put an apostrophe before every text. */
+  public static boolean hasNeedlessApostrophe(String cell) {
+    return cell.startsWith("'") && formOf(cell.substring(1)) != Form.ESCAPED;
+  }
+
+  public static void writeHead(Appendable out, List<String> columns) throws IOException {
     out.append('\uFEFF'); // else Excel does not read UTF-8
     CSVFormat.RFC4180.printRecord(out, columns.toArray());
   }

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import org.logdiff.analysis.repair.AnswerStore;
 import org.logdiff.analysis.repair.Copies;
 import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.cli.decide.SavedFile;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.disk.EvidenceView;
 

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -18,6 +18,7 @@ import org.logdiff.analysis.repair.KeyChange;
 import org.logdiff.analysis.repair.Ruling;
 import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.decide.FreshCopies;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
@@ -120,7 +121,7 @@ final class GateResult {
           "%s undecided: %s."
               .formatted(Phrases.count(table.size(), "key is", "keys are"), table.countsByTopic()));
       out.accept(
-          "The owners are the teams that produce to these topics. They look in the system that the data comes from, and not in the topic, and give one of these:");
+          "Ask the teams that produce to these topics. They look in the system that the data comes from, and not in the topic, and give one of these:");
       out.accept(
           "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. Some rows test the answer, and are never written.");
       out.accept(

@@ -1,9 +1,9 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.logdiff.cli.decide.SavedTopic.assertSays;
+import static org.logdiff.cli.step.SavedTopic.assertSays;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,10 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.repair.AddedPartitions;
 import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.RepairScope;
 import org.logdiff.analysis.repair.Route;
 import org.logdiff.analysis.repair.Ruling;
@@ -114,11 +118,40 @@ final class ScopeFile {
         .word();
   }
 
+  /** The first run notes each count, in a file with the rows {@code TOPIC SAVED_FILE_ID COUNT}. */
+  static void checkPartitionCounts(Decisions decisions, Path file, String savedId)
+      throws IOException {
+    Map<String, Integer> counts = new TreeMap<>();
+    rows(file).stream()
+        .filter(row -> row.length == 3 && row[2].matches("\\d{1,9}"))
+        .forEach(row -> counts.put(row[0] + " " + row[1], Integer.valueOf(row[2])));
+    int known = counts.size();
+    for (ScopedPartition each : decisions.scope().values()) {
+      if (each.partitionCount() > 0) {
+        AddedPartitions.checkUnchanged(
+            each,
+            counts.computeIfAbsent(each.topic() + " " + savedId, any -> each.partitionCount()),
+            decisions.saved().path());
+      }
+    }
+    if (counts.size() > known) {
+      Files.write(
+          file,
+          counts.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList());
+    }
+  }
+
   /** None if there is no such file. */
   static List<String[]> rows(Path file) throws IOException {
     return Files.exists(file)
         ? Files.readAllLines(file).stream().map(line -> line.split(" ", -1)).toList()
         : List.of();
+  }
+
+  static int lineCount(Path file) throws IOException {
+    try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+      return Math.toIntExact(lines.count());
+    }
   }
 
   static String row(ScopedPartition partition) {
@@ -131,7 +164,7 @@ final class ScopeFile {
         : ids.stream().sorted().map(Object::toString).collect(Collectors.joining(","));
   }
 
-  private static Set<Integer> ids(String list) {
+  static Set<Integer> ids(String list) {
     return Stream.of(list.split(",", -1))
         .filter(id -> id.matches("\\d+"))
         .map(Integer::valueOf)

@@ -1,44 +1,40 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.Copies;
-import org.logdiff.analysis.repair.Digests;
-import org.logdiff.analysis.repair.SavedIndex;
-import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.cli.output.key.KeyArgument;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Checks that a rebuild can lose no value that the saved file lacks. It reads the backup again, and
  * does not use the comparison's choice of records. If the replicas serve different values of a key
  * in the list of {@code --keys}, each of these values must be in the file.
  */
-final class BackupCheck implements AutoCloseable {
-  private final SavedFile saved;
+public final class BackupCheck implements AutoCloseable {
+  private final SavedKeys saved;
+  private final Function<Bytes, String> spelling;
   private final Copies backup;
   private final KeyIndex keys;
   private final Map<String, IntStream.Builder> keysByPartition = new LinkedHashMap<>();
   private final Digests savedValues = new Digests();
 
-  private BackupCheck(SavedFile saved, Copies backup, int mostKeys) {
+  private BackupCheck(
+      SavedKeys saved, Copies backup, int mostKeys, Function<Bytes, String> spelling) {
+    this.spelling = spelling;
     this.saved = saved;
     this.backup = backup;
     keys = new KeyIndex(PagePool.unlimited(), mostKeys);
@@ -46,14 +42,17 @@ final class BackupCheck implements AutoCloseable {
 
   /**
    * @param keyList has the lines {@code PARTITION KEY} of {@code --keys}
+   * @param spelling gives a key as that list has it
    */
-  static void check(SavedFile saved, Copies backup, Path keyList) throws IOException {
-    int size;
-    try (Stream<String> lines = Files.lines(keyList)) {
-      size = Math.toIntExact(lines.count());
-    }
-    try (BackupCheck check = new BackupCheck(saved, backup, size)) {
-      check.readKeys(keyList);
+  public static void check(
+      SavedKeys saved,
+      Copies backup,
+      Stream<String> keyList,
+      int lineCount,
+      Function<Bytes, String> spelling)
+      throws IOException {
+    try (BackupCheck check = new BackupCheck(saved, backup, lineCount, spelling)) {
+      keyList.forEach(check::addKey);
       saved.forEach(check::noteValues);
       for (Map.Entry<String, IntStream.Builder> each : check.keysByPartition.entrySet()) {
         check.checkPartition(each.getKey(), each.getValue().build().toArray());
@@ -61,22 +60,17 @@ final class BackupCheck implements AutoCloseable {
     }
   }
 
-  private void readKeys(Path keyList) throws IOException {
-    try (Stream<String> lines = Files.lines(keyList)) {
-      lines.forEach(
-          line -> {
-            KeyHash hash = SavedIndex.hash(line);
-            if (keys.add(hash)) {
-              keysByPartition
-                  .computeIfAbsent(line.split("\t", 2)[0], any -> IntStream.builder())
-                  .add(keys.numberOf(hash));
-            }
-          });
+  private void addKey(String line) {
+    KeyHash hash = SavedIndex.hash(line);
+    if (keys.add(hash)) {
+      keysByPartition
+          .computeIfAbsent(line.split("\t", 2)[0], any -> IntStream.builder())
+          .add(keys.numberOf(hash));
     }
   }
 
   private int numberOf(String partition, Bytes key) {
-    return keys.numberOf(SavedIndex.hash(partition + "\t" + KeyArgument.of(key)));
+    return keys.numberOf(SavedIndex.hash(partition + "\t" + spelling.apply(key)));
   }
 
   private void noteValues(SavedKey key) {
@@ -123,7 +117,8 @@ final class BackupCheck implements AutoCloseable {
     if (lacking > 0) {
       throw new BadInput(
           "%s lacks a value that the backup has, for %s of %s."
-              .formatted(saved.path(), Phrases.count(lacking, "key", "keys"), partition));
+              .formatted(
+                  Shown.path(saved.path()), BadInput.keys(lacking), Shown.partition(partition)));
     }
   }
 

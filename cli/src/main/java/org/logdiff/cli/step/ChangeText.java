@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,14 +87,22 @@ final class ChangeText {
     }
   }
 
+  boolean hasContradictions() {
+    return !contradictions.isEmpty();
+  }
+
+  void showContradictions(Consumer<String> out) {
+    contradictions.forEach(
+        (ground, group) -> group.show("nothing is decided, because " + words(ground), out));
+  }
+
   boolean hasDecisions() {
     return kept + deleted > 0;
   }
 
   void show(Consumer<String> out) {
     concerns.forEach((concern, group) -> group.show(words(concern), out));
-    contradictions.forEach(
-        (ground, group) -> group.show("nothing is decided, because " + words(ground), out));
+    showContradictions(out);
     if (hasDecisions()) {
       out.accept(
           "The decision is to keep %s and to delete %s. It rests on %s."
@@ -170,13 +178,15 @@ final class ChangeText {
   static String words(Concern concern) {
     return switch (concern) {
       case MAY_BE_DELETED_SINCE ->
-          "the log cannot show whether the key was deleted meanwhile, so the owners must have looked today";
+          "the log cannot show whether the key was deleted meanwhile, so the topic's team must have looked today";
       case AGAINST_PROOF -> "the answer contradicts what the comparison has proven";
       case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
       case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier answer or change";
       case PARTITIONS_ADDED ->
           "a newer record may be in another partition, because partitions seem to have been added";
       case NO_PROPOSAL -> "the evidence neither supports nor contradicts the answer";
+      case DOUBTED -> "the answer could not be checked, and may be mistaken";
+      case LIST_LIKE_REPLICA -> "the list counts only if it was not read from the topic";
       case UNCHECKED -> "the answer could not be checked";
     };
   }
@@ -185,8 +195,9 @@ final class ChangeText {
     return switch (ground) {
       case COMPARISON -> "the comparison";
       case STATEMENT -> "your statement about the past";
-      case TABLE -> "the owners' table";
-      case LIST -> "the owners' list";
+      case TABLE -> "the filled table";
+      case LIST -> "the list of keys";
+      case CANDIDATES -> "the confirmed candidates";
       case PUT_BACK -> "your --put-back";
       case APPLICATION -> "your answer about the application";
       case SAMPLE -> "the answer none about a sample";

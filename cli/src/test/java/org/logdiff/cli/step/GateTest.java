@@ -1,9 +1,9 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.decide.SavedTopic.assertSays;
+import static org.logdiff.cli.step.SavedTopic.assertSays;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,43 +1,40 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
+
+import static org.logdiff.cli.decide.FilledTable.DECISION;
+import static org.logdiff.cli.decide.FilledTable.ID;
+import static org.logdiff.cli.decide.FilledTable.KEY;
+import static org.logdiff.cli.decide.FilledTable.PROPOSAL;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
-import org.logdiff.analysis.repair.AnswerCheck;
+import org.logdiff.analysis.repair.ControlId;
 import org.logdiff.analysis.repair.ControlKeys;
 import org.logdiff.analysis.repair.Copies;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.Ruling;
 import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.TableCheck;
+import org.logdiff.cli.decide.FilledTable;
+import org.logdiff.cli.decide.KnownKey;
+import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
 
 /** Writes the undecided keys as a table for a spreadsheet, with control rows among them. */
 final class BlankTable {
-  static final String ID = "id";
-  static final String DECISION = "decision";
-  static final String PROPOSAL = "proposal";
-  static final String KEY = "key";
-
-  private static final int MOST_CONTROLS = 20;
-  private static final int ROWS_PER_CONTROL = 10;
 
   /** The rows of one topic. */
   private static final class Part {
@@ -62,7 +59,7 @@ final class BlankTable {
     keys.set(key.number());
     Part part = parts.computeIfAbsent(key.topic(), any -> new Part());
     part.rows++;
-    part.rowsByGroup.merge(ControlId.groupOf(key.topic(), key.readable()), 1, Integer::sum);
+    part.rowsByGroup.merge(FilledTable.groupOf(key.topic(), key.readable()), 1, Integer::sum);
     mostValues = Math.max(mostValues, key.values().size());
     digest = Objects.hash(digest, key.id(), key.sinceOffset(), decisions.of(key).ground().name());
   }
@@ -88,25 +85,25 @@ final class BlankTable {
       addControls(
           each.getKey(),
           each.getValue(),
-          ControlKeys.of(each.getKey(), decisions, copies, any -> true, true).all(),
+          ControlKeys.of(each.getKey(), decisions, copies, any -> true, true),
           decoder);
     }
   }
 
   /** A control has no proposal, or a copy of that column would pass for an answer. */
   private static void addControls(
-      String topic, Part part, List<ControlKeys.Control> all, RecordDecoder decoder) {
+      String topic, Part part, ControlKeys controls, RecordDecoder decoder) {
     Map<String, Integer> taken = new HashMap<>();
-    for (ControlKeys.Control control : inOrderOfChoice(topic, all)) {
+    for (ControlKeys.Control control : controls.inOrderOfChoice(topic)) {
       String key =
           KnownKey.of(decoder, topic, control.key(), control.headers())
               .readable()
               .orElseGet(() -> Escaped.of(control.key().toArray()));
-      int group = ControlId.groupOf(topic, key);
+      int group = FilledTable.groupOf(topic, key);
       Integer rows = part.rowsByGroup.get(group);
       if (rows != null
           && taken.merge(group + " " + control.isLive(), 1, Integer::sum)
-              <= Math.min(MOST_CONTROLS, AnswerCheck.LEAST_CONTROLS + rows / ROWS_PER_CONTROL)) {
+              <= TableCheck.controlsFor(rows)) {
         String value =
             control
                 .value()
@@ -131,32 +128,6 @@ final class BlankTable {
                 Decision.KEEP_WORD));
       }
     }
-  }
-
-  /**
-   * An export that is cut short or old lacks the keys at its ends, so those come before the random
-   * ones.
-   */
-  private static Set<ControlKeys.Control> inOrderOfChoice(
-      String topic, List<ControlKeys.Control> all) {
-    List<ControlKeys.Control> live = all.stream().filter(ControlKeys.Control::isLive).toList();
-    Comparator<ControlKeys.Control> asText =
-        Comparator.comparing(each -> each.key().toArray(), Arrays::compareUnsigned);
-    Comparator<ControlKeys.Control> asNumber =
-        Comparator.<ControlKeys.Control>comparingInt(each -> each.key().length())
-            .thenComparing(asText);
-    Set<ControlKeys.Control> chosen = new LinkedHashSet<>();
-    Stream.of(
-            live.stream().max(asNumber),
-            live.stream().max(asText),
-            live.stream().min(asNumber),
-            live.stream().reduce((earlier, later) -> later))
-        .flatMap(Optional::stream)
-        .forEach(chosen::add);
-    Map<Integer, ControlKeys.Control> byHash = new TreeMap<>();
-    all.forEach(each -> byHash.put(ControlId.hashOf(topic, each.key()), each));
-    chosen.addAll(byHash.values());
-    return chosen;
   }
 
   void write(Appendable out) throws IOException {

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.cli.step;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.repair.AnswerStore;
+import org.logdiff.analysis.repair.BackupCheck;
 import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.Copies;
 import org.logdiff.analysis.repair.Decisions;
@@ -26,9 +26,12 @@ import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.Verification;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.decide.Answers;
+import org.logdiff.cli.decide.FreshCopies;
+import org.logdiff.cli.decide.SavedFile;
 import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.format.message.InternalTopic;
 import org.logdiff.live.file.DurableFiles;
 import picocli.CommandLine.Command;
@@ -121,7 +124,8 @@ public final class ScriptStep extends ConsoleCommand {
         }
         case "verify" -> verify();
         case "decide" -> decide();
-        case "tombstones" -> showTombstones();
+        case "tombstones" ->
+            new TombstoneStep(work, decidedBy, this::say).run(copies(), copiesPath, hasJournal());
         default -> throw problem("this script is of another release of logdiff");
       }
       return 0;
@@ -198,7 +202,9 @@ public final class ScriptStep extends ConsoleCommand {
     }
     Files.write(work.resolve("saved-partitions"), rows.values());
     if (copiesPath != null) {
-      BackupCheck.check(saved, copies(), keyList);
+      try (Stream<String> lines = Files.lines(keyList)) {
+        BackupCheck.check(saved, copies(), lines, ScopeFile.lineCount(keyList), KeyArgument::of);
+      }
     }
   }
 
@@ -214,20 +220,15 @@ public final class ScriptStep extends ConsoleCommand {
     }
     Decisions decisions = decisions();
     String stem = savedPath.toString().replaceFirst("(\\.disputed-values)?\\.jsonl$", "");
-    AddedPartitions.checkUnchanged(
+    ScopeFile.checkPartitionCounts(
         decisions, Path.of(stem + ".partitions"), store.getFileName().toString());
 
     RecordDecoder decoder = schemas.decoder(console, List.of());
-    List<String> sentences =
+    Answers.Read read =
         new Answers(decisions, answers, work)
-            .apply(new FreshCopies(console.view(), copiesPath, !cannotFetch), decoder);
+            .read(new FreshCopies(console.view(), copiesPath, !cannotFetch), decoder);
     Gate.Request request =
-        new Gate.Request(
-            !"needed".equals(writes),
-            journal == null || Files.isDirectory(journal),
-            isAttended,
-            wanted(decisions),
-            AddedPartitions.grownTopics(decisions));
+        new Gate.Request(!"needed".equals(writes), hasJournal(), isAttended, wanted(decisions));
     Gate gate =
         new Gate(
             decisions,
@@ -241,7 +242,7 @@ public final class ScriptStep extends ConsoleCommand {
     }
     GateResult result = new GateResult(gate, decisions, stem, request.writesAll());
     result.writeTable(fresh, decoder);
-    sentences.forEach(this::say);
+    new AnswerText(this::say).show(read);
     Path shown = work.resolve("shown");
     boolean isRepeated =
         !isOldScript
@@ -263,16 +264,8 @@ public final class ScriptStep extends ConsoleCommand {
         true);
   }
 
-  private void showTombstones() throws IOException {
-    String file = copiesPath + ".change.csv";
-    AtomicLong count = new AtomicLong();
-    OutputFile.at(file)
-        .write(
-            out -> count.set(ChangeFile.write(work.resolve("rows"), copies(), decidedBy, out)),
-            true);
-    say(
-        "The change deletes %s. Each key and its saved value is in %s"
-            .formatted(ChangeText.keys(count.get()), file));
+  private boolean hasJournal() {
+    return journal == null || Files.isDirectory(journal);
   }
 
   /** All keys, or the one that is put back, which this decides. */

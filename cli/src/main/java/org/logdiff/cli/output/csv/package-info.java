@@ -1,0 +1,2 @@
+/** The cells of the CSV files that people open in a spreadsheet. */
+package org.logdiff.cli.output.csv;
