@@ -111,7 +111,7 @@ final class AcknowledgedHistory {
     return byReplica;
   }
 
-  private Map<String, String> truth() {
+  Map<String, String> truth() {
     return values(History.history(String.join(" | ", acknowledged)).replay().replica(1));
   }
 

@@ -64,7 +64,8 @@ public final class Decisions {
     Ruling compared = ofComparison(key);
     if (compared.decision().filter(each -> contradictsList(key, each.deletes())).isPresent()) {
       return Ruling.undecided(Ground.LIST_AGAINST_COMPARISON);
-    } else if (compared.ground() != Ground.NO_ANSWER) {
+    } else if (compared.ground() != Ground.NO_ANSWER
+        && !(isOnlyReplicaProven(key) && store.has(key, Mark.UNLISTED))) {
       return compared;
     } else if (store.has(key, Mark.UNLISTED)) {
       return Ruling.of(Decision.DELETE, Ground.LIST);
@@ -84,6 +85,28 @@ public final class Decisions {
     return ruling.isOfOwners()
         ? proposal(key).filter(each -> !ruling.decision().equals(Optional.of(each))).isPresent()
         : EnumSet.range(Ground.OUTDATED, Ground.BACKUP_AGAINST_PLAN).contains(ruling.ground());
+  }
+
+  /** A sample, or a proof that is not about the key itself, allows a rebuild and never a write. */
+  Ruling forWriting(SavedKey key) {
+    Ruling ruling = of(key);
+    boolean isOfComparison =
+        ruling.ground() == Ground.COMPARISON || ruling.ground() == Ground.STATEMENT;
+    return ruling.ground() == Ground.SAMPLE || (isOfComparison && isOnlyReplicaProven(key))
+        ? Ruling.undecided(Ground.NO_ANSWER)
+        : ruling;
+  }
+
+  boolean isProven(SavedKey key) {
+    return ofComparison(key).decision().isPresent() && !isOnlyReplicaProven(key);
+  }
+
+  /** After an unclean election, even a correct replica can have lost a key's value. */
+  private boolean isOnlyReplicaProven(SavedKey key) {
+    ScopedPartition partition = partitionOf(key);
+    return !key.isProven()
+        && !partition.correct().isEmpty()
+        && partition.plan().filter(plan -> plan.basis() == RepairScope.Basis.PER_KEY).isPresent();
   }
 
   private boolean contradictsList(SavedKey key, boolean deletes) {

@@ -126,11 +126,7 @@ public final class Gate {
   }
 
   private KeyChange changeOf(SavedKey key) {
-    Ruling given = decisions.of(key);
-    Ruling ruling =
-        request.writesAll() && given.ground() == Ground.SAMPLE
-            ? Ruling.undecided(Ground.NO_ANSWER)
-            : given;
+    Ruling ruling = request.writesAll() ? decisions.forWriting(key) : decisions.of(key);
     Means means = meansOf(key, ruling);
     Optional<Decision> today =
         logs.isEmpty()
@@ -195,9 +191,7 @@ public final class Gate {
     }
     Optional<Decision> proposal = decisions.proposal(key);
     if (ruling.isOfOwners() && proposal.isPresent() && !proposal.get().equals(decision)) {
-      return decisions.ofComparison(key).decision().isPresent()
-          ? Concern.AGAINST_PROOF
-          : Concern.AGAINST_PROPOSAL;
+      return decisions.isProven(key) ? Concern.AGAINST_PROOF : Concern.AGAINST_PROPOSAL;
     } else if (ruling.isOfOwners()
         && (!store.released(key).orElse(decision).equals(decision)
             || (decision.deletes() && store.has(key, Mark.ONCE_KEPT)))) {
@@ -206,7 +200,7 @@ public final class Gate {
         && grownTopics.contains(key.topic())
         && !decisions.partitionOf(key).hasListedDeletions()) {
       return Concern.PARTITIONS_ADDED;
-    } else if (!ruling.isOfOwners() || decisions.ofComparison(key).decision().isPresent()) {
+    } else if (!ruling.isOfOwners() || decisions.isProven(key)) {
       return null;
     }
     Standing standing = decisions.standingOf(key);

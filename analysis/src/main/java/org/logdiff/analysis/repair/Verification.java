@@ -55,10 +55,9 @@ public final class Verification {
     decisions.forEach(
         key ->
             decisions
-                .of(key)
+                .forWriting(key)
                 .decision()
                 .filter(any -> isWanted.test(key))
-                .filter(any -> decisions.of(key).ground() != Ruling.Ground.SAMPLE)
                 .filter(
                     each ->
                         each.equals(Decision.DELETE)

@@ -50,7 +50,7 @@ public final class PageOptions {
       names = "--decision-table",
       paramLabel = "FILE",
       description =
-          "Write the keys that their owners have to decide, as a CSV table for the script's --decisions.")
+          "Write the keys that the topics' teams have to decide, as a CSV table for the script's --decisions.")
   private String decisionTable;
 
   /**

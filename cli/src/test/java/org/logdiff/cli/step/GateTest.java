@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,145 @@ class GateTest {
     topic.answer(0, filled(blank, LIVE::contains));
     assertFalse(topic.needsApproval());
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+  }
+
+  /** As release 0.6.0 wrote it, without control rows. */
+  private static String oldTable(String ofOne, String ofTwo) {
+    return "id,decision,proposal,topic,partition,key\n%s,%s,delete,'foo,0,'one\n%s,%s,delete,'foo,0,'two\n"
+        .formatted(
+            DisputedKey.idOf("foo", 0, Bytes.ofUtf8("one")),
+            ofOne,
+            DisputedKey.idOf("foo", 0, Bytes.ofUtf8("two")),
+            ofTwo);
+  }
+
+  @Test
+  void aTableThatNeverHadControlsRunsUnattendedUnlessAFailedLookupGivesTheSame()
+      throws IOException {
+    save();
+    for (String table : List.of(oldTable("accept", "accept"), row("one", "delete"))) {
+      assertSays(topic.answer(0, table), "could not be checked");
+      assertFalse(topic.needsApproval());
+    }
+    assertSays(topic.answer(0, oldTable("delete", "delete")), "makes every lookup fail");
+    assertTrue(topic.needsApproval());
+    topic.add(LIST.formatted(""));
+    assertFalse(topic.needsApproval());
+    topic.answer(0, oldTable("keep", "delete"));
+    assertTrue(topic.needsApproval());
+    Files.writeString(
+        topic.saved,
+        Files.readString(topic.saved).replaceFirst("(\"one\".*?\"offset\":)null", "$11"));
+    topic.answer(0, oldTable("keep", "delete"));
+    assertFalse(topic.needsApproval());
+    assertEquals(Map.of("one", VALUE, "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void fewControlsAreOnlySaidButControlsThatAreLeftOutNeedAnApproval() throws IOException {
+    topic.save(List.of("a", "b"), List.of("one", "two"));
+    String table = filled(topic.blankTable(), LIVE::contains);
+    for (String answer : List.of(table, "a\nb\nEND\n")) {
+      assertSays(topic.answer(0, answer), "could not be checked");
+      assertFalse(topic.needsApproval());
+    }
+    String withoutControls = table.replaceAll("(?m)^k\\w+,\\w+,,.*", "");
+    for (String answer :
+        List.of(
+            table.replaceFirst(",keep,,foo", ",,,foo"),
+            withoutControls,
+            withoutControls.replace(",delete,delete", ",accept,delete"))) {
+      topic.answer(0, answer);
+      assertTrue(topic.needsApproval(), answer);
+    }
+  }
+
+  @Test
+  void aListFromTheTopicStopsWheneverItDiffersFromATrueOne() throws IOException {
+    topic.log.append("a", "older");
+    save();
+    assertSays(topic.answer(0, LIST.formatted("one\ntwo")), "If it was read from the topic");
+    assertTrue(topic.needsApproval());
+    assertSays(topic.answer(0, "a\n" + LIST.formatted("")), "seems to be read from the topic");
+    assertTrue(topic.needsApproval());
+    assertSays(
+        topic.answer(0, LIST.formatted("a\nb")), "counts only if it was not read from the topic");
+    assertFalse(topic.needsApproval());
+  }
+
+  @Test
+  void aCodeApprovesOnlyItsOwnDecisionsAndLastsWhileProducersWrite() throws IOException {
+    save();
+    topic.answer(0, LIST.formatted("one"));
+    String approval = "--approve=" + Files.readString(folder.resolve("unapproved"));
+    topic.answer(0, LIST.formatted("two"));
+    topic.step(0, "decide", approval);
+    assertTrue(topic.needsApproval());
+    topic.log.append("two", "created again");
+    topic.fetch();
+    topic.answer(0, LIST.formatted("one"));
+    topic.step(0, "decide", approval);
+    assertFalse(topic.needsApproval());
+    assertEquals(Map.of("one", VALUE), topic.decided());
+  }
+
+  @Test
+  void atATerminalEvenACheckedAnswerIsApprovedFirst() throws IOException {
+    save();
+    topic.step(
+        0,
+        "decide",
+        "--attended",
+        "--answer=" + Files.writeString(folder.resolve("foo.txt"), LIST.formatted("")));
+    assertTrue(topic.needsApproval());
+  }
+
+  @Test
+  void aCorrectionThatCannotBeUsedIsRefusedAndAnUnreadFileIsNamed() throws IOException {
+    save();
+    topic.prove(1);
+    assertSays(
+        topic.answer(1, oldTable("keep", "delete").replace("'one", "uno")),
+        "would change what is decided");
+    Path lists = Files.createDirectory(folder.resolve("lists"));
+    Path list = Files.writeString(lists.resolve("fo.txt"), LIST.formatted(""));
+    assertSays(topic.step(1, "decide", "--answer=foo=" + list, "--answer=" + lists), "No file in");
+    Files.copy(list, lists.resolve("foo.txt"));
+    assertSays(topic.step(0, "decide", "--answer=" + lists), "are not read", list.toString());
+  }
+
+  @Test
+  void aCorrectReplicaThatMayHaveLostValuesDecidesNoWrite() throws IOException {
+    save();
+    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 1 1:1:2:true:PER_KEY::\n");
+    assertSays(topic.step(0, "decide"), "2 keys are undecided");
+    assertEquals(Map.of(), topic.decided());
+    topic.add(LIST.formatted(""));
+    assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void aScriptsOwnTombstonesAreCheckedAgainstItsBackup() throws IOException {
+    save();
+    topic.log.append("two", "created again");
+    topic.fetch();
+    Files.writeString(folder.resolve("topics"), "foo id 1 ,\n");
+    Files.writeString(folder.resolve("today"), "foo 0 2\n");
+    String row = "foo\t0\t11\t-\t%s\tdelete";
+    Files.write(
+        folder.resolve("rows"), Stream.of("one", "two", "a", "gone").map(row::formatted).toList());
+    assertSays(
+        topic.step(1, "tombstones", "--decided-by=comparison"),
+        "For 1 key",
+        "the backup contradicts the plan",
+        "foo-0 a");
+    assertFalse(Files.exists(folder.resolve("released")));
+    assertSays(
+        topic.step(0, "tombstones", "--decided-by=candidates"),
+        "one: consumers get the value of offset 1 today");
+    assertEquals(
+        Stream.of("one", "a", "gone").map(row::formatted).toList(),
+        Files.readAllLines(folder.resolve("released")));
   }
 
   @Test

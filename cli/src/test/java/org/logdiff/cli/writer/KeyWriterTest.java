@@ -126,7 +126,7 @@ class KeyWriterTest {
     leaders.settings.put("message.timestamp.type", "LogAppendTime");
     leaders.losesAcknowledgements = true;
     leaders.beforeSend.add(() -> produce("gone", "new", Fate.COMMITTED));
-    write(ROWS).ends(1, "Have the owner check that key", "timed out");
+    write(ROWS).ends(1, "Have the topic's team check that key", "timed out");
     assertEquals("new", leaders.store("foo").get("gone"));
   }
 

@@ -153,17 +153,17 @@ finish_keys() {
     say 'It would write keys only where no replica has all that was decided.'
     return
   fi
-  write_decided 'Are they stopped, and will they start again only with empty state directories?'
+  write_decided
 }
 
-# write_decided QUESTION_ABOUT_STREAMS_APPLICATIONS
+# write_decided [QUESTION_ABOUT_READERS]
 write_decided() {
   approve
   if [ ! -s "$work/decided" ]; then
     say 'There is no key to write.'
     return
   fi
-  [ ! -s "$work/readers" ] || confirm "These Kafka Streams applications read the keys: $(<"$work/readers"). $1"
+  confirm_readers "$(<"$work/readers")" "${1:-}"
   only "$work/decided" "$work/scope" >"$work/since"
   cp "$work/since" "$work/scope"
   check_all_in_sync "$work/scope"

@@ -41,11 +41,15 @@ select_keys() { cp "$work/rows" "$work/keys" && touch "$work/searched"; }
 # Prints TOPIC PARTITION once for each partition of some files of rows.
 partitions_in() { LC_ALL=C awk '!seen[$1 " " $2]++ { print $1, $2 }' "$@"; }
 
+# confirm_readers APPLICATIONS [QUESTION]
+confirm_readers() {
+  [ -z "$1" ] || confirm "These Kafka Streams applications read the keys: $1. ${2:-Are they stopped, and will they start again only with empty state directories? A table without a changelog (topology.optimization) must be restored while a replica leads that did not have the deleted keys.}"
+}
+
 # Rows: TOPIC PARTITION OFFSET HEADERS KEY delete, separated by tabs.
 write_tombstones() {
   [ -s "$work/rows" ] || return 0
-  [ -z "${STREAMS_READERS:-}" ] ||
-    confirm "These Kafka Streams applications read the topics: $STREAMS_READERS. Are they stopped, and will they start again only with empty state directories?"
+  confirm_readers "${STREAMS_READERS:-}"
   if "$acts"; then pass_gate; fi
   select_keys
   partitions_in "$work/rows" "$work/searched" >"$work/since"

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.compare.script.StandIns.SERVER;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,6 +114,94 @@ class MistakesTest {
       assertEquals(incident.disputed.size() + 1, Files.readAllLines(change).size());
       assertFalse(incident.isRight());
       putBack(run);
+    }
+  }
+
+  @Test
+  void aMistakenCandidateIsUndoneByThePrintedCommand() throws Exception {
+    try (MockIncident drawn = new MockIncident(directory, new Random(1))) {
+      drawn.disputed.forEach(key -> drawn.produce(key, "value"));
+      String key = "{\"id\":7}";
+      drawn.produce(key, "live");
+      drawn.produce("{\"id\": 7}", null);
+      drawn.logdiff(
+          List.of(
+              "key",
+              "--misdirected",
+              "-t",
+              "foo",
+              "--bootstrap-server",
+              SERVER,
+              "--remedy-script=" + drawn.tools.file("remedy")));
+      Path list = drawn.tools.file("candidates");
+      drawn.tools.environment.put("CANDIDATES", list.toString());
+      drawn.tools.run("remedy", "", SERVER).ends(1, "no value is confirmed");
+      Files.writeString(list, Files.readString(list).replace("\nkeep ", "\ndelete "));
+      Run run = drawn.tools.run("remedy", "", SERVER).ends(0, "rests on the confirmed candidates");
+      assertFalse(drawn.isRight());
+      drawn.putBack(run, "'" + key + "'").ends(0);
+      assertTrue(drawn.isRight());
+    }
+  }
+
+  @Test
+  void withoutLogdiffOnThePathTheRemedyPassesTheGateUnattended() throws Exception {
+    try (MockIncident drawn = new MockIncident(directory, new Random(1))) {
+      drawn.compare(
+          "--away=2", "--no-unclean-election", "--remedy-script=" + drawn.tools.file("remedy"));
+      drawn.tools.environment.put("LOGDIFF", "not-on-the-path");
+      drawn
+          .tools
+          .run("remedy", "", drawn.brokers.address())
+          .ends(0, "Each key of this change", "22 deletions written")
+          .never("Type ");
+    }
+  }
+
+  @Test
+  void theRemedySearchesPartitionsThatWereAdded() throws Exception {
+    try (MockIncident drawn = new MockIncident(directory, new Random(1))) {
+      drawn.compare(
+          "--away=2", "--no-unclean-election", "--remedy-script=" + drawn.tools.file("remedy"));
+      drawn.cluster.edit(
+          "kafka-topics",
+          "(?s)PartitionCount: 1(.*)(\tTopic: foo\tPartition: )0(.*)",
+          "PartitionCount: 2$1$20$3$21$3");
+      // The model's partitions share one log, so partition 1 has this value too.
+      drawn.cluster.leaders.produce(
+          "foo", drawn.disputed.get(0).getBytes(StandardCharsets.UTF_8), "moved");
+      drawn
+          .tools
+          .run("remedy", "", SERVER)
+          .ends(1, "seem to have been added", "foo-1: " + drawn.disputed.get(0));
+      assertEquals(List.of(), drawn.cluster.leaders.sent);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void nothingIsWrittenUntilTheStreamsApplicationsThatReadAreStopped(boolean isRemedy)
+      throws Exception {
+    try (MockIncident drawn = new MockIncident(directory, new Random(1))) {
+      drawn.brokers.createTopic("billing-sums-changelog", 1).partitions().get(0).append("sum", "1");
+      drawn
+          .brokers
+          .createTopic("__consumer_offsets", 1)
+          .partitions()
+          .get(0)
+          .append(
+              "\0\1\0\7billing\0\3foo\0\0\0\0", "\0\3" + "\0".repeat(7) + "\7" + "\0".repeat(14));
+      drawn.compare(
+          "--away=2", "--no-unclean-election", "--remedy-script=" + drawn.tools.file("remedy"));
+      drawn.compare();
+      String table = drawn.table(drawn.live::contains);
+      Run refused =
+          isRemedy ? drawn.tools.run("remedy", "", SERVER) : drawn.answer(table, "approve\n");
+      refused.ends(1, "read the keys: billing. Are they stopped", "was not confirmed");
+      assertEquals(List.of(), drawn.cluster.leaders.sent);
+      Run confirmed =
+          isRemedy ? drawn.tools.run("remedy", "yes\n", SERVER) : drawn.answer(table, "yes\n");
+      confirmed.ends(0, "deletions written");
     }
   }
 

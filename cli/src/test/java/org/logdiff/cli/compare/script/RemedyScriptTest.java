@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare.script;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,10 +78,24 @@ class RemedyScriptTest {
   void itBacksUpBeforeAndComparesAfterwards() throws Exception {
     tools.environment.remove("LOGDIFF");
     prepare(keys("user-17"));
+    run().ends(1, "the writer has failed");
+    assertEquals(List.of(), deleted());
+    cluster.logdiff = RemedyScriptTest::releaseAll;
     cluster.refusals.put("logdiff compare", Answer.failed("INCONSISTENT"));
     run().ends(1, "Fetching all replicas", "1 deletion written", "comparison is not clean");
     cluster.refusals.clear();
     run().ends(0, "Comparing the replicas");
+  }
+
+  /** Stands for the gate, which {@link MistakesTest} runs. */
+  private static Answer releaseAll(List<String> arguments) {
+    for (String word : arguments) {
+      if (word.startsWith("--work=")) {
+        Path work = Path.of(word.substring("--work=".length()));
+        assertDoesNotThrow(() -> Files.copy(work.resolve("rows"), work.resolve("released")));
+      }
+    }
+    return Answer.of("");
   }
 
   /** Each byte and each character up to U+00FF: alone, and at the start, middle and end. */
