@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,13 +54,14 @@ final class ProductionRepair {
       production.live(1);
       check("Before, the replicas have", WrongData.inReplicas(production), false);
       check("Before, the store has", WrongData.inStore(store, shop), false);
+      Set<TopicPartition> stuck = stuckPartitions();
       right.beginRight(shop, production.control);
       repairBesideTraffic(List.of(store, right));
       System.out.println("After the script, the store has " + WrongData.inStore(store, shop));
       WrongData harm = WrongData.inStore(right, shop);
       System.out.println("After the script, the store that was right has " + harm);
       // At a stuck LSO, it can miss the application's own tombstones before the leadership moves.
-      HarmJudge.expectNoHarm("after the script", Set.of(), harm.withoutCurrentValue());
+      HarmJudge.expectNoHarm("after the script", Set.of(), harm.keysButExtraIn(stuck));
       refillAsPlanned(store);
       check("After the plan, the store has", WrongData.inStore(store, shop), true);
     } finally {
@@ -69,6 +71,18 @@ final class ProductionRepair {
     check("After the plan, the replicas have", WrongData.inReplicas(production), true);
     tools.start(comparison()).ends(0, "");
     readFromEachReplica();
+  }
+
+  /** No producer has a transaction open meanwhile. */
+  private Set<TopicPartition> stuckPartitions() throws Exception {
+    Set<TopicPartition> stuck = new HashSet<>();
+    for (TopicPartition partition : shop.truth().keySet()) {
+      if (production.control.latestOffset(partition, "read_committed")
+          < production.control.latestOffset(partition, "read_uncommitted")) {
+        stuck.add(partition);
+      }
+    }
+    return stuck;
   }
 
   /** A send that fails ends the trial. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.application.Shop;
 import org.logdiff.brokers.application.Store;
@@ -95,9 +94,12 @@ final class WrongData {
     }
   }
 
-  /** The keys that exist, and are missing or have another value. */
-  List<Object> withoutCurrentValue() {
-    return Stream.<Object>concat(missing.stream(), otherValue.stream()).toList();
+  /** All wrong keys, but for the deleted ones that are still there in some partitions. */
+  List<Object> keysButExtraIn(Set<TopicPartition> excused) {
+    List<Object> keys = new ArrayList<>(missing);
+    keys.addAll(otherValue);
+    extra.stream().filter(key -> !excused.contains(key.partition)).forEach(keys::add);
+    return keys;
   }
 
   boolean isEmpty() {
