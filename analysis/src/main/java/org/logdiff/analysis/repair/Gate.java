@@ -131,9 +131,7 @@ public final class Gate {
     Optional<Decision> today =
         logs.isEmpty()
             ? key.servedBy(Set.of(decisions.partitionOf(key).leader()))
-            : Decision.allFor(key).stream()
-                .filter(each -> logs.get().serves(key, each))
-                .findFirst();
+            : logs.get().served(key);
     return new KeyChange(
         key,
         ruling,

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.inspect.Item;
 
@@ -29,7 +30,7 @@ public final class PresentLogs {
     sinceOffsets = new long[decisions.saved().size()];
     servedDigests = new long[sinceOffsets.length];
     lastProducerIds = new long[sinceOffsets.length];
-    Map<ScopedPartition, Long> endOffsets = new LinkedHashMap<>();
+    Map<String, Long> endOffsets = new LinkedHashMap<>();
     decisions.forEach(
         key -> {
           sinceOffsets[key.number()] = key.sinceOffset();
@@ -37,13 +38,13 @@ public final class PresentLogs {
               .forEach(each -> savedValues.add(key.number() + " " + Copies.digest(each.value())));
           // The files of early releases have no end offset.
           endOffsets.merge(
-              decisions.partitionOf(key),
+              key.partitionName(),
               key.endOffset() == Long.MAX_VALUE ? key.sinceOffset() : key.endOffset(),
               Math::max);
         });
     try (SavedIndex index = SavedIndex.byBytes(decisions.saved())) {
-      for (Map.Entry<ScopedPartition, Long> each : endOffsets.entrySet()) {
-        read(copies, each.getKey(), each.getValue(), index);
+      for (Map.Entry<String, Long> each : endOffsets.entrySet()) {
+        read(copies, decisions.scope().get(each.getKey()), each.getValue(), index);
       }
     }
   }
@@ -102,6 +103,13 @@ public final class PresentLogs {
 
   boolean hasNewerRecord(SavedKey key) {
     return newer.get(key.number());
+  }
+
+  /** Empty if the leader serves a value that is not saved. */
+  Optional<Decision> served(SavedKey key) {
+    return serves(key, Decision.DELETE)
+        ? Optional.of(Decision.DELETE)
+        : Decision.allFor(key).stream().filter(each -> serves(key, each)).findFirst();
   }
 
   boolean serves(SavedKey key, Decision decision) {

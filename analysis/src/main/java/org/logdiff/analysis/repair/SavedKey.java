@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 
@@ -70,31 +69,52 @@ public record SavedKey(
 
   /** The values that the key can be given, each once, and the newest first. */
   public List<Version> values() {
+    List<Version> newestFirst = new ArrayList<>(versions.size());
+    for (Version each : versions) {
+      if (each.value().isPresent()) {
+        newestFirst.add(each);
+      }
+    }
+    if (newestFirst.size() < 2) {
+      return newestFirst;
+    }
+    newestFirst.sort(Comparator.comparingLong(Version::offset).reversed());
     List<Version> values = new ArrayList<>();
-    for (Version each :
-        versions.stream().sorted(Comparator.comparingLong(Version::offset).reversed()).toList()) {
-      if (each.value().isPresent() && values.stream().noneMatch(each::hasSameContent)) {
+    for (Version each : newestFirst) {
+      if (indexIn(values, each) < 0) {
         values.add(each);
       }
     }
     return values;
   }
 
+  /** These methods run many times for each of a million keys, so they use no streams. */
+  private static int indexIn(List<Version> values, Version version) {
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i).hasSameContent(version)) {
+        return i;
+      }
+    }
+    return NONE;
+  }
+
   /** The decision that gives the key what a replica has. */
   public Decision decisionFor(Version version) {
-    List<Version> values = values();
-    return IntStream.range(0, values.size())
-        .filter(i -> values.get(i).hasSameContent(version))
-        .mapToObj(Decision::new)
-        .findFirst()
-        .orElse(Decision.DELETE);
+    return version.value().isEmpty() ? Decision.DELETE : new Decision(indexIn(values(), version));
   }
 
   /** Empty unless there are such versions, and all have the same content. */
   public Optional<Decision> agreedBy(Predicate<Version> counts) {
-    List<Decision> all =
-        versions.stream().filter(counts).map(this::decisionFor).distinct().toList();
-    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+    Version agreed = null;
+    for (Version each : versions) {
+      if (counts.test(each)) {
+        if (agreed != null && !agreed.hasSameContent(each)) {
+          return Optional.empty();
+        }
+        agreed = each;
+      }
+    }
+    return Optional.ofNullable(agreed).map(this::decisionFor);
   }
 
   /** Empty unless the consumers of these brokers all got the same. */
@@ -118,7 +138,11 @@ public record SavedKey(
    * includes a transaction that was open on all replicas when the file was written.
    */
   public long sinceOffset() {
-    return Math.min(endOffset, versions.stream().mapToLong(Version::offset).max().orElse(NONE) + 1);
+    long last = NONE;
+    for (Version each : versions) {
+      last = Math.max(last, each.offset());
+    }
+    return Math.min(endOffset, last + 1);
   }
 
   public List<RecordHeader> newestHeaders() {

@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.SavedKey.Version;
@@ -37,6 +36,7 @@ public final class SavedFile implements SavedKeys {
 
   private final TextFile file;
   private final int size;
+  private final ParsedKeys keys = new ParsedKeys();
 
   public SavedFile(Path path) throws IOException {
     file = TextFile.of(path);
@@ -44,7 +44,15 @@ public final class SavedFile implements SavedKeys {
       throw new BadInput(path + " is not in UTF-8 any more. Give the file as logdiff wrote it.");
     }
     try (BufferedReader lines = file.open()) {
-      size = Math.toIntExact(lines.lines().filter(line -> !line.isBlank()).count());
+      int number = 0;
+      long lineNumber = 0;
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        lineNumber++;
+        if (!line.isBlank()) {
+          keys.add(parse(line, lineNumber, number++), line.length());
+        }
+      }
+      size = number;
     }
   }
 
@@ -60,39 +68,12 @@ public final class SavedFile implements SavedKeys {
 
   @Override
   public void forEach(Listener listener) throws IOException {
-    read(line -> true, listener);
+    keys.forEach(any -> true, listener);
   }
 
-  /**
-   * Parses no line that cannot be of the topic, so that a list for each topic costs little more
-   * than one.
-   */
   @Override
   public void forEachOf(String topic, Listener listener) throws IOException {
-    String quoted = '"' + topic + '"';
-    read(
-        line -> line.contains(quoted),
-        key -> {
-          if (key.topic().equals(topic)) {
-            listener.accept(key);
-          }
-        });
-  }
-
-  private void read(Predicate<String> isWanted, Listener listener) throws IOException {
-    try (BufferedReader lines = file.open()) {
-      int number = 0;
-      long lineNumber = 0;
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        lineNumber++;
-        if (!line.isBlank()) {
-          if (isWanted.test(line)) {
-            listener.accept(parse(line, lineNumber, number));
-          }
-          number++;
-        }
-      }
-    }
+    keys.forEach(topic::equals, listener);
   }
 
   private SavedKey parse(String line, long lineNumber, int number) throws BadInput {

@@ -89,7 +89,20 @@ public final class Cells {
     CSVFormat.RFC4180.printRecord(out, columns.toArray());
   }
 
+  private static boolean isPlainAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char each = text.charAt(i);
+      if (each < ' ' || each > '~' || each == ';') {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static String harmless(String content) {
+    if (content.length() <= MOST_CHARS && isPlainAscii(content)) {
+      return content;
+    }
     String line =
         CONTROL
             .matcher(content)

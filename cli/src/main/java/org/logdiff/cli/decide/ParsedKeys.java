@@ -1,0 +1,134 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.logdiff.analysis.bulk.Block;
+import org.logdiff.analysis.bulk.Scratch;
+import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.SavedKey.Version;
+import org.logdiff.analysis.repair.SavedKeys;
+import org.logdiff.cli.file.ScratchFile;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordHeader;
+
+/** Saved keys in scratch space. A step makes a dozen passes, and parses their JSON only once. */
+final class ParsedKeys {
+  /** A chunk has the keys of about this much JSON. */
+  private static final int CHUNK_CHARS = 256 << 10;
+
+  private record Chunk(String topic, long address) {}
+
+  private final Scratch scratch = ScratchFile.next();
+  private final List<Chunk> chunks = new ArrayList<>();
+  private final List<SavedKey> last = new ArrayList<>();
+  private long lastChars;
+
+  void add(SavedKey key, int lineChars) {
+    if (!last.isEmpty() && (lastChars > CHUNK_CHARS || !last.get(0).topic().equals(key.topic()))) {
+      Block out = new Block();
+      out.putList(last, each -> putKey(out, each));
+      chunks.add(new Chunk(last.get(0).topic(), scratch.put(out.drain())));
+      last.clear();
+      lastChars = 0;
+    }
+    last.add(key);
+    lastChars += lineChars;
+  }
+
+  void forEach(Predicate<String> topics, SavedKeys.Listener listener) throws IOException {
+    for (Chunk chunk : chunks) {
+      if (topics.test(chunk.topic())) {
+        Block in = new Block(scratch.get(chunk.address()));
+        for (SavedKey key : in.getList(() -> getKey(in, chunk.topic()))) {
+          listener.accept(key);
+        }
+      }
+    }
+    for (SavedKey key : last) {
+      if (topics.test(key.topic())) {
+        listener.accept(key);
+      }
+    }
+  }
+
+  private static void putKey(Block out, SavedKey key) {
+    out.putLong(key.number()).putLong(key.partition());
+    putOptional(out, Optional.ofNullable(key.topicId()), out::putText);
+    out.putBytes(key.key())
+        .putText(key.readable())
+        .putLong(key.endOffset())
+        .putList(key.versions(), each -> putVersion(out, each));
+    putFlag(out, key.proposedOffset().isPresent());
+    key.proposedOffset().ifPresent(out::putLong);
+    putFlag(out, key.isProven());
+    putFlag(out, key.isStated());
+  }
+
+  private static SavedKey getKey(Block in, String topic) {
+    return new SavedKey(
+        in.getInt(),
+        topic,
+        in.getInt(),
+        getFlag(in) ? in.getText() : null,
+        in.getBytes(),
+        in.getText(),
+        in.getLong(),
+        in.getList(() -> getVersion(in)),
+        getFlag(in) ? OptionalLong.of(in.getLong()) : OptionalLong.empty(),
+        getFlag(in),
+        getFlag(in));
+  }
+
+  private static void putVersion(Block out, Version version) {
+    out.putText(version.replica()).putLong(version.nodeId());
+    putFlag(out, version.isOpen());
+    out.putLong(version.offset()).putLong(version.timestampMs());
+    putOptional(out, version.value(), out::putBytes);
+    out.putText(version.readable());
+    putOptional(
+        out,
+        version.headers(),
+        headers ->
+            out.putList(
+                headers,
+                each -> putOptional(out.putBytes(each.key()), each.value(), out::putBytes)));
+    putOptional(out, version.isOutdated(), flag -> putFlag(out, flag));
+  }
+
+  private static Version getVersion(Block in) {
+    return new Version(
+        in.getText(),
+        in.getInt(),
+        getFlag(in),
+        in.getLong(),
+        in.getLong(),
+        getValue(in),
+        in.getText(),
+        getFlag(in)
+            ? Optional.of(in.getList(() -> new RecordHeader(in.getBytes(), getValue(in))))
+            : Optional.empty(),
+        getFlag(in) ? Optional.of(getFlag(in)) : Optional.empty());
+  }
+
+  private static <T> void putOptional(Block out, Optional<T> value, Consumer<T> writer) {
+    putFlag(out, value.isPresent());
+    value.ifPresent(writer);
+  }
+
+  private static Optional<Bytes> getValue(Block in) {
+    return getFlag(in) ? Optional.of(in.getBytes()) : Optional.empty();
+  }
+
+  private static void putFlag(Block out, boolean flag) {
+    out.putLong(flag ? 1 : 0);
+  }
+
+  private static boolean getFlag(Block in) {
+    return in.getLong() == 1;
+  }
+}
