@@ -58,6 +58,7 @@ import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -137,8 +138,8 @@ public final class ClusterComparison {
     this(view, request, new PagePool(request.memoryBytes()), Scope.WHOLE);
   }
 
-  ClusterComparison(EvidenceView view, ComparisonRequest request, PagePool memory, Scope scope) {
-    this.view = view;
+  ClusterComparison(EvidenceView ofRun, ComparisonRequest request, PagePool memory, Scope scope) {
+    view = LogDirectory.keepingListings(ofRun);
     unread = UnreadFiles.fromNowOn(view);
     this.memory = memory;
     ExcludedTopics excluded = new ExcludedTopics(request.excludedTopicGlobs());

@@ -63,6 +63,11 @@ public record FetchedReplica(
     return FetchManifest.exists(view, directory.resolve(FILE_NAME));
   }
 
+  /** The same, by a listing. */
+  public static boolean isIn(PartitionDirectory directory) {
+    return directory.unrecognised().stream().anyMatch(entry -> entry.name().equals(FILE_NAME));
+  }
+
   /** Empty if the directory is a broker's own. */
   public static Optional<FetchedReplica> in(PartitionDirectory directory) throws IOException {
     for (DirectoryEntry entry : directory.unrecognised()) {

@@ -105,11 +105,17 @@ public final class PartitionDirectory {
   @Internal
   public static Optional<PartitionDirectory> listAgain(EvidenceView view, Path path)
       throws IOException {
+    forget(view, path);
+    return list(view, path);
+  }
+
+  /** Frees the listing and the small files that the view has kept of a directory. */
+  @Internal
+  public static void forget(EvidenceView view, Path path) {
     KeptListings kept = KeptListings.of(view);
     if (kept != null) {
       kept.forgetPartition(path);
     }
-    return list(view, path);
   }
 
   /** A broker replaces these files by renaming, which also ends the use of a kept listing. */

@@ -69,7 +69,7 @@ public record ReplicaStarts(
     List<QuorumNode> nodes = new ArrayList<>();
     for (ReplicaSummary replica : replicas) {
       LogDir logDir = sourceOf(replica).logDir();
-      Optional<LoadedLog> log = load(view, replica);
+      Optional<LoadedLog> log = load(replica);
       hazards.add(
           StartFindings.ofKnownFormats(log.map(LoadedLog::hazards).orElse(List.of()), notExamined));
       log.map(LoadedLog::raft)
@@ -126,18 +126,14 @@ public record ReplicaStarts(
         .orElseThrow();
   }
 
-  private Optional<LoadedLog> load(EvidenceView view, ReplicaSummary replica) {
-    if (FetchedReplica.isIn(view, replica.directory())) {
+  private Optional<LoadedLog> load(ReplicaSummary replica) {
+    ReplicaSource source = sourceOf(replica);
+    Optional<PartitionDirectory> listing = Optional.ofNullable(listings.get(source));
+    if (listing.filter(FetchedReplica::isIn).isPresent()) {
       return Optional.empty(); // its broker is running, on other files than these
     }
     try {
-      ReplicaSource source = sourceOf(replica);
-      return PartitionStart.of(
-          source,
-          Optional.ofNullable(listings.get(source)),
-          metadata,
-          given,
-          replica.damagedBytes() == 0);
+      return PartitionStart.of(source, listing, metadata, given, replica.damagedBytes() == 0);
     } catch (IOException e) {
       String failure = replica.name() + ": " + Unreadable.why(e);
       if (!failures.contains(failure)) {

@@ -215,6 +215,7 @@ public final class PartitionJob {
       draft = empty(topicId);
     } finally {
       close(replicas);
+      sources.forEach(source -> PartitionDirectory.forget(view, source.directory()));
     }
   }
 
@@ -524,7 +525,7 @@ public final class PartitionJob {
   private Map<ReplicaSource, PartitionDirectory> listings() throws IOException {
     Map<ReplicaSource, PartitionDirectory> listings = new LinkedHashMap<>();
     for (ReplicaSource source : sources) {
-      PartitionDirectory.list(view, source.directory())
+      PartitionDirectory.listAgain(view, source.directory())
           .ifPresent(listing -> listings.put(source, listing));
     }
     return listings;
