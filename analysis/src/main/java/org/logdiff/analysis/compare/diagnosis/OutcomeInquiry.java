@@ -12,31 +12,38 @@ import org.logdiff.analysis.transaction.TransactionPart;
 public record OutcomeInquiry(
     TransactionPart part, Trial ifCommitted, Trial ifAborted, OlderRecord olderRecord) {
   /**
-   * @param faults of the whole partition, as far as they have happened already
+   * @param ofKeys of all keys of the partition, as far as they have happened already
+   * @param ofMarkers the markers of this transaction that would be lost
    * @param atWorst of the transaction's keys, if no replica makes up for anything by fetching
    */
-  public record Trial(Faults faults, Faults atWorst) {
+  public record Trial(Faults ofKeys, Faults ofMarkers, Faults atWorst) {
+    public Faults faults() {
+      return ofKeys.plus(ofMarkers);
+    }
+
+    private Trial plus(Faults ofOtherKeys) {
+      return new Trial(ofKeys.plus(ofOtherKeys), ofMarkers, atWorst);
+    }
+
     private Trial plus(
         KeyFaults counter,
         KeyEvaluation key,
         AssumedOutcomes tried,
         List<KeyJudgement> judgements) {
       return new Trial(
-          faults.plus(counter.of(key, tried, judgements)),
+          ofKeys.plus(counter.of(key, tried, judgements)),
+          ofMarkers,
           atWorst.plus(counter.atWorst(key, judgements)));
     }
   }
 
+  /** Counts the faults of the given keys only. */
   static OutcomeInquiry of(
-      TransactionPart part,
-      OutcomeEvidence evidence,
-      KeyFaults counter,
-      List<KeyEvaluation> keys,
-      Faults ofOtherKeys) {
+      TransactionPart part, OutcomeEvidence evidence, KeyFaults counter, List<KeyEvaluation> keys) {
     AssumedOutcomes committed = evidence.assumed().with(part, true);
     AssumedOutcomes aborted = evidence.assumed().with(part, false);
-    Trial ifCommitted = new Trial(ofOtherKeys.plus(evidence.lostMarkers(part, true)), Faults.NONE);
-    Trial ifAborted = new Trial(ofOtherKeys.plus(evidence.lostMarkers(part, false)), Faults.NONE);
+    Trial ifCommitted = new Trial(Faults.NONE, evidence.lostMarkers(part, true), Faults.NONE);
+    Trial ifAborted = new Trial(Faults.NONE, evidence.lostMarkers(part, false), Faults.NONE);
     OlderRecord older = OlderRecord.NONE;
     for (KeyEvaluation key : keys) {
       List<KeyJudgement> underCommit = key.judge(committed);
@@ -50,6 +57,11 @@ public record OutcomeInquiry(
     return new OutcomeInquiry(part, ifCommitted, ifAborted, older);
   }
 
+  OutcomeInquiry plus(Faults ofOtherKeys) {
+    return new OutcomeInquiry(
+        part, ifCommitted.plus(ofOtherKeys), ifAborted.plus(ofOtherKeys), olderRecord);
+  }
+
   public Trial trialOf(boolean isCommit) {
     return isCommit ? ifCommitted : ifAborted;
   }
@@ -60,7 +72,7 @@ public record OutcomeInquiry(
         isCommit,
         basis,
         isCommit ? OlderRecord.NONE : olderRecord,
-        ifCommitted.faults,
-        ifAborted.faults);
+        ifCommitted.faults(),
+        ifAborted.faults());
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.check.account.Entry;
@@ -165,10 +166,21 @@ public final class EvidenceScan implements AutoCloseable {
     return sieve;
   }
 
-  /** The bytes of a suspicious key; null for any other. Until {@link #releaseKeys}. */
-  public Bytes bytesOf(KeyHash hash) {
-    int key = suspects.numberOf(hash);
-    return key < 0 ? null : histories.bytesOf(key);
+  /**
+   * For one thread: the number of a key whose bytes were read, and -1 for any other. Until {@link
+   * #releaseKeys}.
+   */
+  public ToIntFunction<KeyHash> newFinder() {
+    ToIntFunction<KeyHash> numbers = suspects.newFinder();
+    return hash -> {
+      int key = numbers.applyAsInt(hash);
+      return key >= 0 && histories.hasBytesOf(key) ? key : -1;
+    };
+  }
+
+  /** By the number from {@link #newFinder}. */
+  public Bytes bytesOf(int key) {
+    return histories.bytesOf(key);
   }
 
   /** Gives back the memory of the records' notes. */
@@ -470,7 +482,7 @@ public final class EvidenceScan implements AutoCloseable {
     groups =
         new KeyGroups(
             histories,
-            new RecordTraits(context, transactions, uncontested, gaps, outages),
+            new RecordTraits(context, transactions, uncontested, gaps, outages, suspects.size()),
             deletedSegments,
             request);
     groups.form(
@@ -531,7 +543,7 @@ public final class EvidenceScan implements AutoCloseable {
   private void hideMisplacedRecords() throws IOException {
     List<LonelyBatches.Misplaced> found =
         histories
-            .withSeveralRecords()
+            .withRepeatedContent()
             .flatMap(history -> history.misplaced(ranges).stream())
             .toList();
     if (!found.isEmpty()) {

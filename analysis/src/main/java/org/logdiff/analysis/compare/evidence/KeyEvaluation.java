@@ -271,12 +271,13 @@ public final class KeyEvaluation {
   }
 
   private boolean endsBeforeNextRecord(int replica, long offset) {
-    return history.records().stream()
-        .mapToLong(KeyRecord::offset)
-        .filter(later -> later > offset)
-        .min()
-        .stream()
-        .anyMatch(next -> !ranges.get(replica).covers(next));
+    long next = Long.MAX_VALUE;
+    for (KeyRecord record : history.records()) {
+      if (record.offset() > offset) {
+        next = Math.min(next, record.offset());
+      }
+    }
+    return next != Long.MAX_VALUE && !ranges.get(replica).covers(next);
   }
 
   private long lastOffsetOn(int replica) {

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,19 +76,14 @@ public final class KeyGroups implements AutoCloseable {
    * @param weighsKeys whether keys are counted for and against the outcome of a transaction
    */
   void form(KeyProgress progress, boolean weighsKeys) throws IOException {
-    Map<KeySignature, Integer> firstKeys = new HashMap<>();
-    try (LongTable byHash = new LongTable(memory, 3)) {
+    if (areFew()) {
       for (int key = 0; key < histories.suspects().size(); key++) {
-        if (areFew()) {
-          add(key, key);
-        } else {
-          place(key, firstKeys, byHash);
-        }
+        order.addRow(rowOf(key, key));
         progress.advance(1);
       }
-      addAll(byHash);
+    } else {
+      orderBySignature(progress);
     }
-    order.sort();
     for (int position = 0; position < order.size(); position++) {
       if (order.get(position, 0) >>> Integer.SIZE == keyAt(position)) {
         starts.addRow(position);
@@ -97,32 +93,64 @@ public final class KeyGroups implements AutoCloseable {
     chooseSamples(weighsKeys ? MOST_SAMPLES : FEWEST_SAMPLES);
   }
 
-  /** Adds a key to its group, or leaves that to {@link #addAll}. */
-  private void place(int key, Map<KeySignature, Integer> firstKeys, LongTable byHash)
-      throws IOException {
-    KeySignature signature = signatureOf(key);
+  /** The keys of one transaction follow each other, so only the first of each run is sorted. */
+  private void orderBySignature(KeyProgress progress) throws IOException {
+    BitSet isLikePrevious = new BitSet();
+    try (LongTable runs = new LongTable(memory, 1)) {
+      try (LongTable byHash = new LongTable(memory, 3)) {
+        Map<KeySignature, Integer> firstKeys = new HashMap<>();
+        KeySignature previous = null;
+        for (int key = 0; key < histories.suspects().size(); key++) {
+          KeySignature signature = signatureOf(key);
+          if (signature.equals(previous)) {
+            isLikePrevious.set(key);
+          } else {
+            place(key, signature, firstKeys, runs, byHash);
+          }
+          previous = signature;
+          progress.advance(1);
+        }
+        addAll(byHash, runs);
+      }
+      runs.sort();
+      for (int run = 0; run < runs.size(); run++) {
+        long row = runs.get(run, 0);
+        do {
+          order.addRow(row++);
+        } while (isLikePrevious.get((int) row));
+      }
+    }
+  }
+
+  /** Adds the run that begins with a key to its group, or leaves that to {@link #addAll}. */
+  private static void place(
+      int key,
+      KeySignature signature,
+      Map<KeySignature, Integer> firstKeys,
+      LongTable runs,
+      LongTable byHash) {
     Integer firstKey = firstKeys.get(signature);
     if (firstKey != null) {
-      add(firstKey, key);
+      runs.addRow(rowOf(firstKey, key));
     } else if (firstKeys.size() < GROUPS_ON_HEAP) {
       firstKeys.put(signature, key);
-      add(key, key);
+      runs.addRow(rowOf(key, key));
     } else {
       KeyHash hash = signature.hash();
       byHash.addRow(hash.high(), hash.low(), key);
     }
   }
 
-  private void addAll(LongTable byHash) {
+  private static void addAll(LongTable byHash, LongTable runs) {
     byHash.sort();
     for (int row = 0, first = 0; row < byHash.size(); row++) {
       first = byHash.beginAlike(first, row, 2) ? first : row;
-      add(byHash.getInt(first, 2), byHash.getInt(row, 2));
+      runs.addRow(rowOf(byHash.getInt(first, 2), byHash.getInt(row, 2)));
     }
   }
 
-  private void add(int firstKey, int key) {
-    order.addRow((long) firstKey << Integer.SIZE | key);
+  private static long rowOf(int firstKey, int key) {
+    return (long) firstKey << Integer.SIZE | key;
   }
 
   private KeySignature signatureOf(int key) throws IOException {

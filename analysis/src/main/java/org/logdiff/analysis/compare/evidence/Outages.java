@@ -190,7 +190,12 @@ public final class Outages {
     }
 
     private boolean excludes(Set<AbsenceKind> kinds, List<Integer> lacking, List<Integer> having) {
-      return windows.stream().anyMatch(window -> window.excludes(kinds, lacking, having));
+      for (IsrEvidence.Window window : windows) {
+        if (window.excludes(kinds, lacking, having)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private boolean shows(Set<AbsenceKind> kinds, List<Integer> lacking, List<Integer> having) {
@@ -486,8 +491,8 @@ public final class Outages {
       IntFunction<Presence> ofSuspect,
       List<Integer> others,
       IntFunction<Presence> ofOther) {
-    return suspects.stream().map(ofSuspect::apply).anyMatch(Presence.IN_SYNC::equals)
-        || (lackTraces(suspects, ofSuspect) && isAnyAway(others, ofOther));
+    return isAny(Presence.IN_SYNC, suspects, ofSuspect)
+        || (lackTraces(suspects, ofSuspect) && isAny(Presence.AWAY, others, ofOther));
   }
 
   private static boolean lackTraces(List<Integer> suspects, IntFunction<Presence> presence) {
@@ -497,8 +502,14 @@ public final class Outages {
         && (all.contains(Presence.RUNNING) || all.equals(EnumSet.of(Presence.NO_TRACE)));
   }
 
-  private static boolean isAnyAway(List<Integer> replicas, IntFunction<Presence> presence) {
-    return replicas.stream().map(presence::apply).anyMatch(Presence.AWAY::equals);
+  private static boolean isAny(
+      Presence wanted, List<Integer> replicas, IntFunction<Presence> presence) {
+    for (int replica : replicas) {
+      if (presence.apply(replica) == wanted) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A cause can blame any several of the suspects that are not known to have been in sync. */
@@ -508,7 +519,7 @@ public final class Outages {
         suspects.stream().filter(r -> presence.apply(r) != Presence.IN_SYNC).toList();
     List<Integer> withoutTrace =
         unproven.stream().filter(r -> presence.apply(r).compareTo(Presence.UNKNOWN) < 0).toList();
-    return isAnyAway(others, presence)
+    return isAny(Presence.AWAY, others, presence)
             && (lackTraces(unproven, presence) || lackTraces(withoutTrace, presence))
         ? withoutTrace
         : List.of();

@@ -3,7 +3,6 @@ package org.logdiff.analysis.compare.evidence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +50,7 @@ final class RecordTraits {
   private final long[] zoneBounds;
 
   private final UncontestedCommits uncontested;
-  private final Map<List<Long>, Transaction> recentTransactions = new HashMap<>();
+  private final AnswersByBatch<Transaction> recentTransactions;
   private final RecentAnswers<Map.Entry<TransactionPart, Boolean>, Transaction> recentParts =
       new RecentAnswers<>(asked -> traitsOf(asked.getKey(), asked.getValue()));
 
@@ -65,7 +64,9 @@ final class RecordTraits {
       PartitionTransactions transactions,
       UncontestedCommits uncontested,
       RecordGaps gaps,
-      Outages outages) {
+      Outages outages,
+      int keys) {
+    recentTransactions = new AnswersByBatch<>(keys, this::findTransaction);
     replicas = context.replicas();
     ranges = context.ranges();
     this.transactions = transactions;
@@ -236,17 +237,15 @@ final class RecordTraits {
   }
 
   private Transaction transactionOf(KeyRecord record) {
-    if (recentTransactions.size() > Short.MAX_VALUE) {
-      recentTransactions.clear();
-    }
-    return recentTransactions.computeIfAbsent(
-        List.of(record.batchBaseOffset(), record.producerId(), record.isTombstone() ? 1L : 0L),
-        batch ->
-            transactions
-                .ledger()
-                .partOf(record.producerId(), record.batchBaseOffset())
-                .map(part -> recentParts.to(Map.entry(part, record.isTombstone())))
-                .orElse(Without.LEDGER_ENTRY));
+    return recentTransactions.of(record);
+  }
+
+  private Transaction findTransaction(KeyRecord record) {
+    return transactions
+        .ledger()
+        .partOf(record.producerId(), record.batchBaseOffset())
+        .map(part -> recentParts.to(Map.entry(part, record.isTombstone())))
+        .orElse(Without.LEDGER_ENTRY);
   }
 
   private Transaction traitsOf(TransactionPart part, boolean isOfTombstone) {

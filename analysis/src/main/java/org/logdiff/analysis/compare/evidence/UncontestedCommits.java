@@ -65,30 +65,37 @@ public final class UncontestedCommits {
    *     ABORTs of the first ones, however many, do not explain all keys
    */
   void findAmong(KeyHistories histories, long fewestWeighed, KeyProgress progress) {
-    for (int key = 0; key < histories.suspects().size(); key++) {
+    int keys = histories.suspects().size();
+    AnswersByBatch<TransactionPart> parts = new AnswersByBatch<>(keys, this::candidateOf);
+    for (int key = 0; key < keys; key++) {
       List<KeyRecord> history = histories.recordsOf(key);
       for (KeyRecord record : history) {
-        if (record.isTransactional()
-            && transactions.of(record.producerId(), record.batchBaseOffset())
-                == Outcomes.Outcome.UNPROVEN) {
-          transactions
-              .ledger()
-              .partOf(record.producerId(), record.batchBaseOffset())
-              .filter(candidates::to)
-              .ifPresent(
-                  part -> {
-                    if (mayBeAbortedByKeys(part, record, history)) {
-                      weighed.add(part.firstOffset());
-                    } else if (furtherWeighed < fewestWeighed) {
-                      furtherWeighed += weighed.add(part.firstOffset()) ? 1 : 0;
-                    } else {
-                      hasAny = true;
-                    }
-                  });
+        TransactionPart part = record.isTransactional() ? parts.of(record) : null;
+        if (part == null) {
+          continue;
+        }
+        if (mayBeAbortedByKeys(part, record, history)) {
+          weighed.add(part.firstOffset());
+        } else if (furtherWeighed < fewestWeighed) {
+          furtherWeighed += weighed.add(part.firstOffset()) ? 1 : 0;
+        } else {
+          hasAny = true;
         }
       }
       progress.advance(1);
     }
+  }
+
+  /** Null if the record's transaction is no candidate. */
+  private TransactionPart candidateOf(KeyRecord record) {
+    return transactions.of(record.producerId(), record.batchBaseOffset())
+            == Outcomes.Outcome.UNPROVEN
+        ? transactions
+            .ledger()
+            .partOf(record.producerId(), record.batchBaseOffset())
+            .filter(candidates::to)
+            .orElse(null)
+        : null;
   }
 
   /** Whether a part that a suspicious key meets is taken for committed without asking the keys. */

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.KeyListDigest;
@@ -68,7 +67,7 @@ final class TransactionKeys implements AutoCloseable {
         Scan::new,
         scan ->
             scan.first.forEach(
-                (index, keys) -> keys.forEach(key -> addExample(examples, index, () -> key))),
+                (index, keys) -> keys.forEach(key -> addExample(examples, index, key))),
         progress);
     hashes.sort();
     findShared();
@@ -129,12 +128,11 @@ final class TransactionKeys implements AutoCloseable {
         : SharedKeys.of(IntStream.range(from, until).map(row -> shared.getInt(row, 0)));
   }
 
-  private static void addExample(
-      Map<Integer, List<Bytes>> into, int transaction, Supplier<Bytes> key) {
+  private static void addExample(Map<Integer, List<Bytes>> into, int transaction, Bytes key) {
     List<Bytes> own =
         into.computeIfAbsent(transaction, any -> new ArrayList<>(LossDetail.Keys.MOST_EXAMPLES));
-    if (own.size() < LossDetail.Keys.MOST_EXAMPLES && !own.contains(key.get())) {
-      own.add(key.get());
+    if (own.size() < LossDetail.Keys.MOST_EXAMPLES && !own.contains(key)) {
+      own.add(key);
     }
   }
 
@@ -162,9 +160,11 @@ final class TransactionKeys implements AutoCloseable {
     public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
       ReplicaCursor cursor = alignment.cursor(Alignment.lowestOf(mask));
       RecordCursor record = cursor.records();
-      for (int index : candidates(cursor.span())) {
+      for (Integer index : candidates(cursor.span())) {
         if (record.hasKey() && transactions.get(index).offsets.contains(offset)) {
-          addExample(first, index, () -> record.key().orElseThrow());
+          if (first.getOrDefault(index, List.of()).size() < LossDetail.Keys.MOST_EXAMPLES) {
+            addExample(first, index, record.key().orElseThrow());
+          }
           sha256.update(record.array(), record.keyAt(), record.keyLength());
           ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
           synchronized (hashes) {

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.scan;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -23,6 +24,7 @@ public final class DetailScan implements AlignmentListener {
   private static final int GAPS_KEPT = 1 << 18;
 
   private final KeyHistories histories;
+  private final ToIntFunction<KeyHash> numbers;
   private final long lowestOffset;
   private final long[] ends;
   private final boolean hasUnequalRecords;
@@ -59,6 +61,7 @@ public final class DetailScan implements AlignmentListener {
     this.sequences = sequences;
     this.ends = ranges.stream().mapToLong(ReplicaRange::end).toArray();
     this.histories = histories;
+    numbers = histories.suspects().newFinder();
     records = histories.newChunk();
     lowestOffset = histories.suspects().lowestOffset();
   }
@@ -108,7 +111,7 @@ public final class DetailScan implements AlignmentListener {
     }
     markerKeys.add(record, offset, mask);
     KeyHash hash = KeyHash.of(record.array(), record.keyAt(), record.keyLength());
-    int key = histories.suspects().numberOf(hash);
+    int key = numbers.applyAsInt(hash);
     if (key < 0) {
       return;
     }

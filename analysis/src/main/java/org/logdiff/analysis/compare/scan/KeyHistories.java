@@ -164,6 +164,10 @@ public final class KeyHistories implements AutoCloseable {
     return records.get(byKey.getInt(key, LATEST_ROW), OFFSET);
   }
 
+  public boolean hasBytesOf(int key) {
+    return keyBytes.has(key);
+  }
+
   public Bytes bytesOf(int key) {
     return keyBytes.get(key);
   }
@@ -172,11 +176,22 @@ public final class KeyHistories implements AutoCloseable {
     return new KeyHistory(key, suspects.hashOf(key), bytesOf(key), recordsOf(key));
   }
 
-  /** The histories that have more than one record. */
-  public Stream<KeyHistory> withSeveralRecords() {
-    return IntStream.range(0, byKey.size())
-        .filter(key -> byKey.get(key, COUNT) > 1)
-        .mapToObj(this::of);
+  /** The histories in which two records have the same content and timestamp. */
+  public Stream<KeyHistory> withRepeatedContent() {
+    return IntStream.range(0, byKey.size()).filter(this::repeatsContent).mapToObj(this::of);
+  }
+
+  private boolean repeatsContent(int key) {
+    for (int row = byKey.getInt(key, LATEST_ROW); row != 0; row = records.getInt(row, LINK)) {
+      long hash = records.get(row, CONTENT_HASH);
+      for (int other = records.getInt(row, LINK); other != 0; other = records.getInt(other, LINK)) {
+        if (records.get(other, CONTENT_HASH) == hash
+            && records.get(other, TIMESTAMP) == records.get(row, TIMESTAMP)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Gives back the memory of all but the keys' bytes. */

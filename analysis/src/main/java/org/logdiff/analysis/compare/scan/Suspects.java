@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.scan;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.replica.key.KeyJudge;
@@ -28,6 +29,7 @@ public final class Suspects implements AutoCloseable {
 
   private final List<ReplicaRange> ranges;
   private final KeyJudge judge;
+  private final KeyJudge.Excuse hasParted;
   private final PagePool memory;
   private final int replicaCount;
   private final int finalStates;
@@ -50,6 +52,7 @@ public final class Suspects implements AutoCloseable {
     this.ranges = ranges;
     this.memory = memory;
     judge = new KeyJudge(ranges);
+    hasParted = (replica, offset) -> ranges.get(replica).partsAtEnd();
     replicaCount = ranges.size();
     finalStates = Math.min(states, FINAL_VIEWS * replicaCount);
     rows = new LongTable(memory, STATES + finalStates);
@@ -72,7 +75,9 @@ public final class Suspects implements AutoCloseable {
         offset = Math.min(offset, judgement.offset());
       }
     }
-    if (finalStates < states.length && !judgeView(states, finalStates).isEmpty()) {
+    if (!differsBelowStableOffset
+        && finalStates < states.length
+        && !judgeView(states, finalStates).isEmpty()) {
       differsBelowStableOffset = true;
     }
     if (offset != Long.MAX_VALUE) {
@@ -111,17 +116,13 @@ public final class Suspects implements AutoCloseable {
   private List<KeyJudgement> judgeView(long[] states, int from) {
     return KeyJudge.areEqual(states, from, replicaCount) || isAsBefore(states, from)
         ? List.of()
-        : judge.judge(Arrays.copyOfRange(states, from, from + replicaCount), this::hasParted);
+        : judge.judge(Arrays.copyOfRange(states, from, from + replicaCount), hasParted);
   }
 
   /** Whether the states of one view are those of the view before. */
   private boolean isAsBefore(long[] states, int from) {
     return from > 0
         && Arrays.equals(states, from, from + replicaCount, states, from - replicaCount, from);
-  }
-
-  private boolean hasParted(int replica, long offset) {
-    return ranges.get(replica).partsAtEnd();
   }
 
   private synchronized void keep(KeyHash hash, long[] states, long offset) {
@@ -172,6 +173,11 @@ public final class Suspects implements AutoCloseable {
   /** -1 for a key that is not suspicious. */
   public int numberOf(KeyHash hash) {
     return index.numberOf(hash);
+  }
+
+  /** See {@link KeyIndex#newFinder}. */
+  public ToIntFunction<KeyHash> newFinder() {
+    return index.newFinder();
   }
 
   public KeyHash hashOf(int key) {

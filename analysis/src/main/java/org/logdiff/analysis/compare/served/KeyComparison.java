@@ -1,10 +1,12 @@
 package org.logdiff.analysis.compare.served;
 
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.logdiff.analysis.bulk.Block;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.bulk.ListWriter;
 import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
@@ -54,24 +56,26 @@ final class KeyComparison {
   /** A row for each key that differs. */
   private final LongTable differences;
 
-  /**
-   * A key that differs.
-   *
-   * @param states in all views of the logs, or in the consumers' views of the kind that disagrees
-   */
-  record Row(KeyEvidence key, int flags, List<Long> states) {
-    boolean isReadCommitted() {
-      return (flags & READ_COMMITTED_DISAGREE) != 0;
-    }
+  /** A key that differs. */
+  static final class Row {
+    final KeyEvidence key;
+    final boolean isReadCommitted;
 
-    boolean doConsumersDisagree() {
-      return (flags & CONSUMERS_DISAGREE) != 0;
-    }
+    /** In all views of the logs, or in the consumers' views of the kind that disagrees. */
+    final long[] states;
 
-    boolean isDisputed() {
-      return (flags & DISPUTED) != 0;
+    private Row(Bytes key, boolean isReadCommitted, long[] states) {
+      this.key = new KeyEvidence(key);
+      this.isReadCommitted = isReadCommitted;
+      this.states = states;
     }
   }
+
+  /**
+   * @param disagreeing the keys on which consumers disagree
+   * @param areAllReadCommitted whether read_committed consumers disagree on each of those
+   */
+  record Rows(List<Row> disagreeing, boolean areAllReadCommitted, List<Row> disputed) {}
 
   /**
    * @param countsLag the keys whose last record a replica that is behind may never get
@@ -94,7 +98,7 @@ final class KeyComparison {
   /**
    * @throws IOException if the disk fails or a file shrinks while it is read
    */
-  List<Row> run() throws IOException {
+  Rows run() throws IOException {
     try (differences) {
       new LatestServed(request, walk, views).forEach(scan.sieve(), this::judge);
       return listed();
@@ -131,28 +135,45 @@ final class KeyComparison {
     }
   }
 
-  private List<Row> listed() throws IOException {
+  private Rows listed() throws IOException {
     differences.sort();
-
     ListWriter<Row> listed =
         new ListWriter<>(request.listing().scratch(), KeyComparison::write, KeyComparison::read);
-    try (KeyBytes bytes = new KeyBytes(request.memory(), differences.size())) {
-      readUnknown(bytes);
+    try (KeyBytes bytes = new KeyBytes(request.memory(), differences.size());
+        LongTable numbers = new LongTable(request.memory(), 1)) {
+      ToIntFunction<KeyHash> finder = scan.newFinder();
       for (int row = 0; row < differences.size(); row++) {
-        Bytes read = bytes.get(row);
-        listed.add(keyIn(row, read == null ? scan.bytesOf(hashIn(row)) : read));
+        numbers.addRow(finder.applyAsInt(hashIn(row)));
+      }
+      readUnknown(numbers, bytes);
+      for (int row = 0; row < differences.size(); row++) {
+        int number = numbers.getInt(row, 0);
+        listed.add(keyIn(row, number < 0 ? bytes.get(row) : scan.bytesOf(number)));
       }
     }
-    return listed.toList();
+    List<Row> all = listed.toList();
+    BitSet disagreeing = rowsWith(CONSUMERS_DISAGREE);
+    return new Rows(
+        LazyList.select(all, disagreeing),
+        disagreeing.equals(rowsWith(READ_COMMITTED_DISAGREE)),
+        LazyList.select(all, rowsWith(DISPUTED)));
+  }
+
+  private BitSet rowsWith(int flag) {
+    BitSet rows = new BitSet();
+    for (int row = 0; row < differences.size(); row++) {
+      rows.set(row, (differences.get(row, FLAGS) & flag) != 0);
+    }
+    return rows;
   }
 
   /**
    * Reads each key's latest record, because a stuck replica differs in the keys of the log's tail.
    */
-  private void readUnknown(KeyBytes into) throws IOException {
+  private void readUnknown(LongTable numbers, KeyBytes into) throws IOException {
     try (LongTable wanted = new LongTable(request.memory(), ROW + 1)) {
       for (int row = 0; row < differences.size(); row++) {
-        if (scan.bytesOf(hashIn(row)) == null) {
+        if (numbers.get(row, 0) < 0) {
           long latest = 0;
           for (int view = 0; view < keptViews; view++) {
             latest = Math.max(latest, differences.get(row, STATES + view));
@@ -180,17 +201,27 @@ final class KeyComparison {
       throw new IOException(
           "the record at offset " + differences.get(row, OFFSET) + " changed while reading");
     }
-    Long[] states = new Long[keptViews];
-    Arrays.setAll(states, view -> differences.get(row, STATES + view));
-    return new Row(new KeyEvidence(key), differences.getInt(row, FLAGS), List.of(states));
+    long[] states = new long[keptViews];
+    for (int view = 0; view < keptViews; view++) {
+      states[view] = differences.get(row, STATES + view);
+    }
+    return new Row(key, (differences.get(row, FLAGS) & READ_COMMITTED_DISAGREE) != 0, states);
   }
 
   private static void write(Row row, Block out) {
-    out.putBytes(row.key().bytes()).putLong(row.flags()).putList(row.states(), out::putLong);
+    out.putLong(row.states.length);
+    for (long state : row.states) {
+      out.putLong(state);
+    }
+    out.putBytes(row.key.bytes()).putLong(row.isReadCommitted ? 1 : 0);
   }
 
   private static Row read(Block in) {
-    return new Row(new KeyEvidence(in.getBytes()), in.getInt(), in.getList(in::getLong));
+    long[] states = new long[in.getInt()];
+    for (int view = 0; view < states.length; view++) {
+      states[view] = in.getLong();
+    }
+    return new Row(in.getBytes(), in.getInt() != 0, states);
   }
 
   private static boolean hasOneIn(LongTable wanted, int holders, long first, long last) {

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.served;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.served.KeyComparison.Row;
+import org.logdiff.analysis.compare.served.KeyComparison.Rows;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.replica.key.PagePool;
@@ -47,21 +49,20 @@ public final class KeyDifferences {
     try (KeyIndex index = new KeyIndex(PagePool.unlimited(), atRisk.size())) {
       atRisk.forEach(key -> index.add(KeyHash.of(key)));
       Predicate<KeyHash> countsLag = key -> !atRisk.isEmpty() && index.numberOf(key) >= 0;
-      List<Row> served = new KeyComparison(request, walk, scan, views, countsLag).run();
-      List<Row> disagreeing = LazyList.filter(served, Row::doConsumersDisagree);
+      Rows served = new KeyComparison(request, walk, scan, views, countsLag).run();
+
       Set<Integer> stuck = views.stuck();
-      List<Row> inLogs =
-          stuck.isEmpty() && disagreeing.stream().allMatch(Row::isReadCommitted)
+      Rows inLogs =
+          stuck.isEmpty() && served.areAllReadCommitted()
               ? served
               : new KeyComparison(request, walk, scan, views.ofLogs(), countsLag).run();
       int replicas = views.replicas();
       return new DifferingKeys(
-          LazyList.map(disagreeing, KeyDifferences::forConsumers),
+          LazyList.map(served.disagreeing(), KeyDifferences::forConsumers),
           0,
           ranges.stream().anyMatch(range -> !range.unknown().isEmpty()),
           Disputes.of(
-              LazyList.map(
-                  LazyList.filter(inLogs, Row::isDisputed), row -> disputed(row, replicas)),
+              LazyList.map(inLogs.disputed(), row -> disputed(row, replicas)),
               views.decidedEnd(),
               stuck));
     }
@@ -73,21 +74,21 @@ public final class KeyDifferences {
 
   private static DifferingKeys.Key forConsumers(Row row) {
     return new DifferingKeys.Key(
-        row.key(),
-        row.states().stream().map(state -> last(state).valueOffset()).toList(),
-        row.isReadCommitted());
+        row.key,
+        Arrays.stream(row.states).mapToObj(state -> last(state).valueOffset()).toList(),
+        row.isReadCommitted);
   }
 
   private static Disputes.Key disputed(Row row, int replicas) {
     List<Disputes.Last> committed = new ArrayList<>(replicas);
     List<Disputes.Last> open = new ArrayList<>(replicas);
     for (int r = 0; r < replicas; r++) {
-      long own = row.states().get(r);
-      long withOpen = row.states().size() > replicas ? row.states().get(replicas + r) : own;
+      long own = row.states[r];
+      long withOpen = row.states.length > replicas ? row.states[replicas + r] : own;
       committed.add(last(own));
       open.add(withOpen == own ? Disputes.Last.NONE : last(withOpen));
     }
-    return new Disputes.Key(row.key(), committed, open);
+    return new Disputes.Key(row.key, committed, open);
   }
 
   private static Disputes.Last last(long state) {

@@ -31,6 +31,10 @@ public final class KeyBytes implements AutoCloseable {
     }
   }
 
+  public synchronized boolean has(int number) {
+    return starts.get(number, 0) != 0;
+  }
+
   /** Null if the key was not stored. */
   public synchronized Bytes get(int number) {
     int start = starts.getInt(number, 0);

@@ -1,5 +1,7 @@
 package org.logdiff.analysis.replica.key;
 
+import java.util.function.ToIntFunction;
+
 /**
  * Numbers keys in the order in which they are added, off the heap. While no key is added, several
  * threads may look keys up.
@@ -39,6 +41,27 @@ public final class KeyIndex implements AutoCloseable {
     return slots.size() == 0 ? -1 : slots.getInt(slotOf(key), 0) - 1;
   }
 
+  /**
+   * As {@link #numberOf}, for one thread. It first tries the key after the last one that it found,
+   * because a large index is slow to search, and keys often come in their order.
+   */
+  public ToIntFunction<KeyHash> newFinder() {
+    return new ToIntFunction<>() {
+      private int last = -1;
+      private boolean isInOrder;
+
+      @Override
+      public int applyAsInt(KeyHash key) {
+        int next = last + 1;
+        int number =
+            isInOrder && next < hashes.size() && hasNumber(key, next) ? next : numberOf(key);
+        isInOrder = number == next;
+        last = number;
+        return number;
+      }
+    };
+  }
+
   public KeyHash hashOf(int number) {
     return new KeyHash(hashes.get(number, 0), hashes.get(number, 1));
   }
@@ -54,10 +77,11 @@ public final class KeyIndex implements AutoCloseable {
   }
 
   private boolean isOf(long entry, KeyHash key) {
-    int number = (int) entry - 1;
-    return (entry & TAG) == (key.high() & TAG)
-        && hashes.get(number, 0) == key.high()
-        && hashes.get(number, 1) == key.low();
+    return (entry & TAG) == (key.high() & TAG) && hasNumber(key, (int) entry - 1);
+  }
+
+  private boolean hasNumber(KeyHash key, int number) {
+    return hashes.get(number, 0) == key.high() && hashes.get(number, 1) == key.low();
   }
 
   @Override

@@ -16,12 +16,18 @@ public final class KeyJudge {
     boolean excuses(int replica, long offset);
   }
 
-  private final List<ReplicaRange> ranges;
+  private final ReplicaRange[] ranges;
   private final CatchUp catchUp;
+  private final boolean hasDamage;
 
   public KeyJudge(List<ReplicaRange> ranges) {
-    this.ranges = List.copyOf(ranges);
+    this.ranges = ranges.toArray(new ReplicaRange[0]);
     this.catchUp = new CatchUp(ranges);
+    boolean isAnyHidden = false;
+    for (ReplicaRange range : this.ranges) {
+      isAnyHidden |= !range.unknown().isEmpty();
+    }
+    hasDamage = isAnyHidden;
   }
 
   /** Whether all states are the same; the quick way out for most keys. */
@@ -46,10 +52,10 @@ public final class KeyJudge {
   /** As {@link #judge(long[])}, but what is excused is no fault. */
   public List<KeyJudgement> judge(long[] states, Excuse excuse) {
     List<KeyJudgement> judgements = new ArrayList<>();
-    if (areEqual(states, 0, ranges.size())) {
+    if (areEqual(states, 0, ranges.length)) {
       return judgements;
     }
-    for (int p = 0; p < ranges.size(); p++) {
+    for (int p = 0; p < ranges.length; p++) {
       KeyJudgement judgement = KeyState.isValue(states[p]) ? judgeValue(p, states, excuse) : null;
       if (judgement == null) {
         judgement = judgeLoss(p, states, excuse);
@@ -65,18 +71,18 @@ public final class KeyJudge {
   private KeyJudgement judgeValue(int p, long[] states, Excuse excuse) {
     long offset = KeyState.offset(states[p]);
     int latest = latestAbove(states, p, offset);
-    if (latest >= 0 && KeyState.offset(states[latest]) >= ranges.get(p).end()) {
+    if (latest >= 0 && KeyState.offset(states[latest]) >= ranges[p].end()) {
       boolean comes =
           KeyState.isTombstone(states[latest])
               || !isGoneSomewhere(states, KeyState.offset(states[latest]), excuse);
-      if (comes || ranges.get(p).partsAtEnd()) {
+      if (comes || ranges[p].partsAtEnd()) {
         return comesWithCatchUp(p, latest, offset, states);
       }
     }
     if (latest >= 0 && KeyState.isTombstone(states[latest])) {
       long tombstone = KeyState.offset(states[latest]);
       KeyCase row =
-          ranges.get(p).mayHideAtOrAbove(tombstone) || mayHideLaterValue(p, tombstone)
+          ranges[p].mayHideAtOrAbove(tombstone) || mayHideLaterValue(p, tombstone)
               ? KeyCase.HIDDEN_BY_DAMAGE
               : KeyCase.TOMBSTONE_ELSEWHERE;
       return new KeyJudgement(row, p, latest, offset, tombstone);
@@ -95,7 +101,7 @@ public final class KeyJudge {
     boolean isHidden = true;
     for (long state : states) {
       long seen = KeyState.offset(state);
-      if (!KeyState.isValue(state) || seen < offset || !ranges.get(p).covers(seen)) {
+      if (!KeyState.isValue(state) || seen < offset || !ranges[p].covers(seen)) {
         continue;
       }
       for (int x = 0; x < states.length; x++) {
@@ -103,10 +109,10 @@ public final class KeyJudge {
           continue;
         }
         boolean hides =
-            ranges.get(p).mayHideAtOrAbove(offset + 1) || ranges.get(x).mayHideAtOrAbove(seen);
+            hasDamage
+                && (ranges[p].mayHideAtOrAbove(offset + 1) || ranges[x].mayHideAtOrAbove(seen));
         boolean isBetter =
-            witness < 0
-                || (hides == isHidden ? ranges.get(x).end() < ranges.get(witness).end() : isHidden);
+            witness < 0 || (hides == isHidden ? ranges[x].end() < ranges[witness].end() : isHidden);
         if (isBetter) {
           witness = x;
           isHidden = hides;
@@ -130,7 +136,10 @@ public final class KeyJudge {
    * with the catching up.
    */
   private boolean mayHideLaterValue(int p, long offset) {
-    long seenBelow = ranges.get(p).end();
+    if (!hasDamage) {
+      return false;
+    }
+    long seenBelow = ranges[p].end();
     for (ReplicaRange range : ranges) {
       if (!range.mayHideAtOrAbove(offset)) {
         seenBelow = Math.max(seenBelow, range.end());
@@ -148,16 +157,16 @@ public final class KeyJudge {
    * Row e: a later record lies past the replica's end and will come, unless it can be gone by then.
    */
   private KeyJudgement comesWithCatchUp(int p, int latest, long offset, long[] states) {
-    if (ranges.get(p).partsAtEnd() || !KeyState.isTombstone(states[latest])) {
+    if (ranges[p].partsAtEnd() || !KeyState.isTombstone(states[latest])) {
       return null;
     }
     long tombstone = KeyState.offset(states[latest]);
     for (int y = 0; y < states.length; y++) {
       if (y != p
-          && ranges.get(y).covers(tombstone)
+          && ranges[y].covers(tombstone)
           && catchUp.isSource(y, p, offset, tombstone)
           && KeyState.offset(states[y]) < tombstone
-          && !ranges.get(y).mayHideAtOrAbove(tombstone)) {
+          && !ranges[y].mayHideAtOrAbove(tombstone)) {
         return new KeyJudgement(KeyCase.TOMBSTONE_NOT_FETCHED, p, latest, offset, tombstone);
       }
     }
@@ -175,7 +184,7 @@ public final class KeyJudge {
       long offset = KeyState.offset(states[p]);
       if (KeyState.isValue(states[p])
           && offset > own
-          && ranges.get(x).covers(offset)
+          && ranges[x].covers(offset)
           && (holder < 0 || offset > KeyState.offset(states[holder]))) {
         holder = p;
       }
@@ -193,14 +202,14 @@ public final class KeyJudge {
       return null;
     }
     KeyCase row =
-        ranges.get(x).mayHideAtOrAbove(offset) ? KeyCase.HIDDEN_BY_DAMAGE : KeyCase.OLDER_VALUE;
+        ranges[x].mayHideAtOrAbove(offset) ? KeyCase.HIDDEN_BY_DAMAGE : KeyCase.OLDER_VALUE;
     return new KeyJudgement(row, x, holder, offset, -1);
   }
 
   /** Whether a record of the key lies past a replica's end, and will come with the catching up. */
   private boolean isBehind(int x, long[] states) {
     for (long state : states) {
-      if (KeyState.offset(state) >= ranges.get(x).end()) {
+      if (KeyState.offset(state) >= ranges[x].end()) {
         return true;
       }
     }
@@ -237,6 +246,6 @@ public final class KeyJudge {
     boolean isGone =
         KeyState.isNone(states[x])
             || (KeyState.isTombstone(states[x]) && KeyState.offset(states[x]) < offset);
-    return isGone && ranges.get(x).covers(offset) && !excuse.excuses(x, offset);
+    return isGone && ranges[x].covers(offset) && !excuse.excuses(x, offset);
   }
 }

@@ -1,10 +1,9 @@
 package org.logdiff.analysis.replica.key;
 
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.Arrays;
-import java.util.LongSummaryStatistics;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 
 /**
  * Rows of numbers off the heap. While no row is added, several threads may read the table, and
@@ -14,19 +13,26 @@ public final class LongTable implements AutoCloseable {
   /** Up to so many rows are sorted in an array on the heap, by their first column. */
   private static final int HEAP_SORT_BITS = 19;
 
+  private static final int DIGIT_BITS = 8;
+  private static final int SORTED_BITS = 4 * DIGIT_BITS;
+
   private final PagePool pool;
   private final int columns;
   private final int pageShift;
   private final int pageMask;
   private ByteBuffer[] pages = {};
+
+  /** The same pages. A view reads a number in far fewer steps than the page itself. */
+  private LongBuffer[] words = {};
+
   private int pageCount;
   private int size;
 
   public LongTable(PagePool pool, int columns) {
     this.pool = pool;
     this.columns = columns;
-    pageShift = Integer.numberOfTrailingZeros(pool.pageBytes());
-    pageMask = pool.pageBytes() - 1;
+    pageShift = Integer.numberOfTrailingZeros(pool.pageBytes() / Long.BYTES);
+    pageMask = (1 << pageShift) - 1;
   }
 
   public int size() {
@@ -36,11 +42,13 @@ public final class LongTable implements AutoCloseable {
   /** Adds rows of zeros, and returns the index of the first. */
   public int add(int rows) {
     size = Math.addExact(size, rows);
-    while ((long) pageCount << pageShift < position(size, 0)) {
+    while ((long) pageCount << pageShift < (long) size * columns) {
       if (pageCount == pages.length) {
         pages = Arrays.copyOf(pages, Math.max(4, 2 * pageCount));
+        words = Arrays.copyOf(words, pages.length);
       }
       pages[pageCount] = pool.reserve();
+      words[pageCount] = pages[pageCount].clear().asLongBuffer();
       pageCount++;
     }
     return size - rows;
@@ -56,8 +64,8 @@ public final class LongTable implements AutoCloseable {
   }
 
   public long get(int row, int column) {
-    long position = position(row, column);
-    return pages[(int) (position >>> pageShift)].getLong((int) position & pageMask);
+    long position = (long) row * columns + column;
+    return words[(int) (position >>> pageShift)].get((int) position & pageMask);
   }
 
   public int getInt(int row, int column) {
@@ -65,8 +73,8 @@ public final class LongTable implements AutoCloseable {
   }
 
   public void set(int row, int column, long value) {
-    long position = position(row, column);
-    pages[(int) (position >>> pageShift)].putLong((int) position & pageMask, value);
+    long position = (long) row * columns + column;
+    words[(int) (position >>> pageShift)].put((int) position & pageMask, value);
   }
 
   /** Whether two rows are equal in so many of their first columns. */
@@ -77,10 +85,6 @@ public final class LongTable implements AutoCloseable {
       }
     }
     return true;
-  }
-
-  private long position(int row, int column) {
-    return ((long) row * columns + column) * Long.BYTES;
   }
 
   /** In a sorted table, the first row whose first column is at least a value; else the size. */
@@ -100,17 +104,20 @@ public final class LongTable implements AutoCloseable {
 
   /** Sorts the rows by their first column, then by the second, and so on. */
   public void sort() {
-    long[] previous = new long[columns];
-    for (int row = 1; row < size; row++) {
+    quicksort(0, size - 1, new long[columns], new SplittableRandom(size));
+  }
+
+  private boolean isSorted(int first, int last, long[] previous) {
+    for (int row = first + 1; row <= last; row++) {
       if (compare(row, read(row - 1, previous)) < 0) {
-        quicksort(0, size - 1, previous, new SplittableRandom(size));
-        return;
+        return false;
       }
     }
+    return true;
   }
 
   private void quicksort(int first, int last, long[] pivot, SplittableRandom random) {
-    if (first >= last) {
+    if (isSorted(first, last, pivot)) {
       return;
     }
     if (last - first > Long.SIZE
@@ -143,14 +150,24 @@ public final class LongTable implements AutoCloseable {
    */
   private void sortOnHeap(int first, int count, long[] pivot, SplittableRandom random) {
     long[] values = new long[count];
-    Arrays.setAll(values, i -> get(first + i, 0));
-    LongSummaryStatistics bounds = LongStream.of(values).summaryStatistics();
-    int shift =
-        Math.max(
-            0, HEAP_SORT_BITS + 1 - Long.numberOfLeadingZeros(bounds.getMax() - bounds.getMin()));
+    long lowest = Long.MAX_VALUE;
+    long highest = Long.MIN_VALUE;
+    for (int i = 0; i < count; i++) {
+      values[i] = get(first + i, 0);
+      lowest = Math.min(lowest, values[i]);
+      highest = Math.max(highest, values[i]);
+    }
+    int bits = Long.SIZE - Long.numberOfLeadingZeros(highest - lowest);
+    int shift = Math.max(0, bits - SORTED_BITS);
+    for (int i = 0; i < count; i++) {
+      values[i] = (values[i] - lowest) >>> shift << HEAP_SORT_BITS | i;
+    }
     long[] order = new long[count];
-    Arrays.setAll(order, i -> (values[i] - bounds.getMin()) >>> shift << HEAP_SORT_BITS | i);
-    Arrays.sort(order);
+    for (int done = 0; done < bits - shift; done += 2 * DIGIT_BITS) {
+      sortByDigit(values, order, HEAP_SORT_BITS + done);
+      sortByDigit(order, values, HEAP_SORT_BITS + done + DIGIT_BITS);
+    }
+    System.arraycopy(values, 0, order, 0, count);
     for (int column = 0; column < columns; column++) {
       for (int i = 0; i < count; i++) {
         values[i] = get(first + i, column);
@@ -164,6 +181,21 @@ public final class LongTable implements AutoCloseable {
         quicksort(first + from, first + next - 1, pivot, random);
         from = next;
       }
+    }
+  }
+
+  /** One pass of a radix sort. Equal digits keep their order. */
+  private static void sortByDigit(long[] from, long[] into, int shift) {
+    int mask = (1 << DIGIT_BITS) - 1;
+    int[] starts = new int[mask + 2];
+    for (long value : from) {
+      starts[((int) (value >>> shift) & mask) + 1]++;
+    }
+    for (int digit = 0; digit < mask; digit++) {
+      starts[digit + 1] += starts[digit];
+    }
+    for (long value : from) {
+      into[starts[(int) (value >>> shift) & mask]++] = value;
     }
   }
 
@@ -197,6 +229,7 @@ public final class LongTable implements AutoCloseable {
       pool.release(pages[--pageCount]);
     }
     pages = new ByteBuffer[0];
+    words = new LongBuffer[0];
     size = 0;
   }
 }

@@ -14,7 +14,7 @@ class LongTableTest {
   @ValueSource(ints = {1, 8, 50, 64})
   void sortsAsAListOfItsRowsDoes(int bits) {
     SplittableRandom random = new SplittableRandom(bits);
-    for (int size : new int[] {0, 1, 2, 64, 67, 20_000}) {
+    for (int size : new int[] {0, 1, 2, 64, 67, 20_000, bits == 50 ? 600_000 : 300}) {
       long[][] rows = new long[size][];
       Arrays.setAll(
           rows, any -> new long[] {random.nextLong() >> (Long.SIZE - bits), random.nextLong()});
