@@ -32,7 +32,8 @@ class PassesTest {
   /**
    * The first logs are so large that the start in their plan does not count their records. In the
    * second, the notes do not fit. Up to one pass is the search of {@code RewrittenKeys}, which a
-   * log above 256 MiB does not get.
+   * log above 256 MiB does not get. {@code FrameworkTopics} reads the first 128 KiB of each replica
+   * twice, which is up to 0.04 passes for the lost commits.
    */
   @ParameterizedTest
   @CsvSource({
@@ -40,7 +41,7 @@ class PassesTest {
     "large, 20000, 400, 1, true, 4.25",
     "broken, 3000, 2000, 64, true, 2.65",
     "lost-aborts, 3000, 2000, 64, true, 2.5",
-    "lost-commits, 3000, 2000, 64, true, 2.6",
+    "lost-commits, 3000, 2000, 64, true, 2.54",
     "uneven, 3000, 2000, 64, false, 1.3",
     "changelog, 3000, 2000, 64, false, 1.3"
   })
