@@ -108,7 +108,7 @@ save_disputed_values() {
     fi
     say "$saved_file is gone or has changed, so the values are saved again."
     ! is_done rebuilding ||
-      say 'The rebuild has begun, so the new file may lack values of the earlier one. The owners need the earlier file.'
+      say 'The rebuild has begun, so the new file may lack values of the earlier one. Decide the keys by the earlier file.'
   fi
   if has_logdiff && { has_backup || { can_still_back_up && back_up "$work/rows"; }; }; then
     saved_file=$(<"$work/backup")$VALUES_ENDING

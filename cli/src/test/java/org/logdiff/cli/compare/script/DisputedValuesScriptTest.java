@@ -278,7 +278,7 @@ class DisputedValuesScriptTest {
     Files.delete(savedFile());
     Files.move(files("broker-2").get(0), directory.resolve("taken away"));
     cluster.refusals.clear();
-    execute("").ends(0, "The owners need the earlier file").never("from its backup");
+    execute("").ends(0, "Decide the keys by the earlier file").never("from its backup");
   }
 
   @Test
