@@ -53,17 +53,25 @@ record ComparisonJudge(
               given.brokers());
       new MarkerAdviceJudge(recording).judge(answer, tally);
       for (String partition : recording.views().keySet()) {
-        if (given.brokers().stream().filter(recording.views().get(partition)::containsKey).count()
-            > 1) {
+        Map<Integer, View> views = new TreeMap<>(recording.views().get(partition));
+        views.keySet().retainAll(given.brokers());
+        if (views.size() < 2) {
+          continue;
+        }
+        Claim claim = claim(answer.json(), partition);
+        tally.add(
+            "comparison of " + given,
+            answer.file(),
+            partition,
+            judge.outcome(partition, given.brokers(), given.hasMetadata(), claim));
+        if (!agree(views)) {
           tally.add(
-              "comparison of " + given,
+              "differing replicas in " + given,
               answer.file(),
               partition,
-              judge.outcome(
-                  partition,
-                  given.brokers(),
-                  given.hasMetadata(),
-                  claim(answer.json(), partition)));
+              claim.correct.isEmpty()
+                  ? Outcome.NO_REPLICA_CALLED_CORRECT
+                  : Outcome.A_REPLICA_CALLED_CORRECT);
         }
       }
     }

@@ -71,8 +71,17 @@ public enum Outcome {
   REPAIRED(false),
   /** The replicas agree and no consumer is stuck, but keys are wrong that no replica had right. */
   LEFT_TO_THE_APPLICATION(false),
+  /** The same, but the replicas agreed before the plan too. */
+  SHARED_LOSS_REMAINS(false),
   NOT_REPAIRED(true),
-  HARMED(true);
+  HARMED(true),
+
+  A_REPLICA_CALLED_CORRECT(false),
+  NO_REPLICA_CALLED_CORRECT(false),
+
+  MIN_ISR_LOWERED(false),
+  TRUE_VALUES_WRITTEN(false),
+  STILL_INCONSISTENT_IN_SECOND_ROUND(false);
 
   final boolean isFailure;
 

@@ -80,8 +80,11 @@ public final class RandomHistories {
       }
       if (parts.contains("repairs")) {
         new Repair(
-                directory, recording, new Questions(logdiff, emptied(directory.resolve("repairs"))))
-            .run(archives, tally);
+                directory,
+                recording,
+                new Questions(logdiff, emptied(directory.resolve("repairs"))),
+                tally)
+            .run(archives);
       }
     }
     tally.print();

@@ -31,16 +31,16 @@ import org.logdiff.brokers.server.KafkaRelease;
  * Runs the script of the plan for a whole cluster, answers it truthfully, and reads every replica
  * again.
  */
-record Repair(Path directory, Recording recording, Questions questions) {
+record Repair(Path directory, Recording recording, Questions questions, Tally tally) {
   private static final int MOST_ROUNDS = 2;
   private static final Pattern STEP = Pattern.compile("(?m)^Step [\\d.]+: (.*)");
   private static final Pattern SAVED = Pattern.compile("(/\\S+disputed-values\\.jsonl)");
-  private static final Pattern TABLE = Pattern.compile("(/\\S+\\.csv)");
+  private static final Pattern TABLE = Pattern.compile("(/\\S+\\.table-\\w+\\.csv)");
 
   /** The steps that change the cluster, and that the script leaves to the operator. */
   private static final Set<String> BY_HAND = Set.of("abort-transaction", "commit-transaction");
 
-  void run(ClassArchives archives, Tally tally) throws Exception {
+  void run(ClassArchives archives) throws Exception {
     Path work = questions.folder();
     try (Site site = new Site(work, recording.release(), archives)) {
       site.resume(directory.resolve(History.STOPPED), Cluster.BROKERS);
@@ -50,7 +50,7 @@ record Repair(Path directory, Recording recording, Questions questions) {
       try {
         boolean isDone = false;
         for (int round = 1; round <= MOST_ROUNDS && !isDone; round++) {
-          isDone = carryOutPlan("round-" + round, tools, site);
+          isDone = carryOutPlan(round, tools, site);
         }
       } finally {
         host.kill();
@@ -68,17 +68,31 @@ record Repair(Path directory, Recording recording, Questions questions) {
   }
 
   /** Whether the script says that nothing is left for another round. */
-  private boolean carryOutPlan(String name, KafkaTools tools, Site site) throws Exception {
+  private boolean carryOutPlan(int round, KafkaTools tools, Site site) throws Exception {
+    String name = "round-" + round;
     Path copies = questions.folder().resolve(name);
     Path script = questions.folder().resolve(name + ".sh");
     site.copyTo(copies);
     Questions.Answer plan =
         questions.ask(name, List.of("--plan-script", script), copies, Cluster.BROKERS);
+    for (JsonNode each : plan.json().path("partitions")) {
+      if (round > 1 && each.path("verdict").asText().equals("inconsistent")) {
+        countHelp(each.path("partition").asText(), Outcome.STILL_INCONSISTENT_IN_SECOND_ROUND);
+      }
+    }
     lowerMinIsr(plan, site);
     Running running = tools.start("bash '" + script + "' --execute");
     follow(running, plan, tools, site);
     site.settle();
     return running.hasSaid("The plan is carried out");
+  }
+
+  private void countHelp(String partition, Outcome help) throws IOException {
+    tally.add(
+        "help from the harness, in both rounds",
+        questions.folder().resolve("help"),
+        partition,
+        help);
   }
 
   /** A question to which the operator cannot truthfully say yes ends the script. */
@@ -94,7 +108,7 @@ record Repair(Path directory, Recording recording, Questions questions) {
       } else if (prompt.contains("Type yes") && !part.contains("could not show")) {
         String step = last(STEP, said);
         if (done.add(step)) {
-          // The script splits some steps of the plan, so their numbers differ.
+
           doByHand(
               plan.actions().stream()
                   .filter(action -> action.path("title").asText().equals(step))
@@ -110,11 +124,12 @@ record Repair(Path directory, Recording recording, Questions questions) {
   }
 
   /** The step {@code widen-isr} offers this, and the script only shows that step. */
-  private static void lowerMinIsr(Questions.Answer plan, Site site) throws Exception {
+  private void lowerMinIsr(Questions.Answer plan, Site site) throws Exception {
     Control control = new Control(site.cluster.bootstrapServers());
     for (JsonNode action : plan.actions()) {
       for (TopicPartition partition : targets(action, "widen-isr", site)) {
         control.setTopic(partition.topic(), "min.insync.replicas", "1");
+        countHelp(partition.toString(), Outcome.MIN_ISR_LOWERED);
       }
     }
     control.close();
@@ -159,6 +174,7 @@ record Repair(Path directory, Recording recording, Questions questions) {
     for (JsonNode action : actions) {
       for (TopicPartition partition : targets(action, "choose-values", site)) {
         chooseValues(partition, site);
+        countHelp(partition.toString(), Outcome.TRUE_VALUES_WRITTEN);
       }
       if (BY_HAND.contains(action.path("type").asText())) {
         // The consumers will show what a command that refuses has left undone.
@@ -221,7 +237,9 @@ record Repair(Path directory, Recording recording, Questions questions) {
       return Outcome.NOT_REPAIRED;
     }
     if (!wrong.isEmpty()) {
-      return Outcome.LEFT_TO_THE_APPLICATION;
+      return ComparisonJudge.agree(earlier) && earlier.values().stream().noneMatch(View::stuck)
+          ? Outcome.SHARED_LOSS_REMAINS
+          : Outcome.LEFT_TO_THE_APPLICATION;
     }
     return ComparisonJudge.agree(earlier)
             && earlier.values().stream().allMatch(view -> before.isRight(partition, view))
