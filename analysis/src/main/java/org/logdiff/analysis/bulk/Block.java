@@ -123,7 +123,7 @@ public final class Block {
   }
 
   /** How many bytes were written or read. */
-  int sizeBytes() {
+  public int sizeBytes() {
     return position;
   }
 

@@ -39,6 +39,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
   private final Map<String, Integer> partNumbers = new HashMap<>();
   private final KeyIndex index;
   private final LongTable cells;
+  private final ScratchKeys keys;
   private final BitSet writtenSince = new BitSet();
 
   /**
@@ -50,6 +51,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
     this.backup = backup;
     this.scratch = scratch;
     this.readable = readable;
+    keys = new ScratchKeys(scratch);
     index = new KeyIndex(PagePool.unlimited(), mostKeys);
     cells =
         new LongTable(
@@ -80,6 +82,9 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
       for (int r = 0; r < part.brokers().size(); r++) {
         read(part.partition(), part.brokers().get(r), RECORDS + r);
       }
+    }
+    for (int row = 0; row < size(); row++) {
+      keys.add(keyAt(row));
     }
   }
 
@@ -155,9 +160,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
 
   @Override
   public void forEach(Listener listener) throws IOException {
-    for (int row = 0; row < size(); row++) {
-      listener.accept(keyAt(row));
-    }
+    keys.forEach(any -> true, listener);
   }
 
   @Override

@@ -18,6 +18,8 @@ import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.SavedKey.Version;
 import org.logdiff.analysis.repair.SavedKeys;
+import org.logdiff.analysis.repair.ScratchKeys;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
 import org.logdiff.format.Bytes;
@@ -36,7 +38,7 @@ public final class SavedFile implements SavedKeys {
 
   private final TextFile file;
   private final int size;
-  private final ParsedKeys keys = new ParsedKeys();
+  private final ScratchKeys keys = new ScratchKeys(ScratchFile.next());
 
   public SavedFile(Path path) throws IOException {
     file = TextFile.of(path);
@@ -49,7 +51,7 @@ public final class SavedFile implements SavedKeys {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         lineNumber++;
         if (!line.isBlank()) {
-          keys.add(parse(line, lineNumber, number++), line.length());
+          keys.add(parse(line, lineNumber, number++));
         }
       }
       size = number;

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,49 +9,50 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.Scratch;
-import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.SavedKey.Version;
-import org.logdiff.analysis.repair.SavedKeys;
-import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 
-/** Saved keys in scratch space. A step makes a dozen passes, and parses their JSON only once. */
-final class ParsedKeys {
-  /** A chunk has the keys of about this much JSON. */
-  private static final int CHUNK_CHARS = 256 << 10;
+/** Saved keys in scratch space, where the dozen passes of a step read them cheaply. */
+public final class ScratchKeys {
+  private static final int CHUNK_BYTES = 32 << 10;
 
-  private record Chunk(String topic, long address) {}
+  private record Chunk(String topic, int keys, long address) {}
 
-  private final Scratch scratch = ScratchFile.next();
+  private final Scratch scratch;
   private final List<Chunk> chunks = new ArrayList<>();
-  private final List<SavedKey> last = new ArrayList<>();
-  private long lastChars;
+  private final Block open = new Block();
+  private String openTopic;
+  private int openKeys;
 
-  void add(SavedKey key, int lineChars) {
-    if (!last.isEmpty() && (lastChars > CHUNK_CHARS || !last.get(0).topic().equals(key.topic()))) {
-      Block out = new Block();
-      out.putList(last, each -> putKey(out, each));
-      chunks.add(new Chunk(last.get(0).topic(), scratch.put(out.drain())));
-      last.clear();
-      lastChars = 0;
-    }
-    last.add(key);
-    lastChars += lineChars;
+  public ScratchKeys(Scratch scratch) {
+    this.scratch = scratch;
   }
 
-  void forEach(Predicate<String> topics, SavedKeys.Listener listener) throws IOException {
+  public void add(SavedKey key) {
+    if (open.sizeBytes() > CHUNK_BYTES || !key.topic().equals(openTopic)) {
+      closeChunk();
+    }
+    putKey(open, key);
+    openTopic = key.topic();
+    openKeys++;
+  }
+
+  private void closeChunk() {
+    if (openKeys > 0) {
+      chunks.add(new Chunk(openTopic, openKeys, scratch.put(open.drain())));
+      openKeys = 0;
+    }
+  }
+
+  public void forEach(Predicate<String> topics, SavedKeys.Listener listener) throws IOException {
+    closeChunk();
     for (Chunk chunk : chunks) {
       if (topics.test(chunk.topic())) {
         Block in = new Block(scratch.get(chunk.address()));
-        for (SavedKey key : in.getList(() -> getKey(in, chunk.topic()))) {
-          listener.accept(key);
+        for (int i = 0; i < chunk.keys(); i++) {
+          listener.accept(getKey(in, chunk.topic()));
         }
-      }
-    }
-    for (SavedKey key : last) {
-      if (topics.test(key.topic())) {
-        listener.accept(key);
       }
     }
   }

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,18 +11,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.bulk.MemoryScratch;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 
-class ParsedKeysTest {
+class ScratchKeysTest {
   private final Random random = new Random(1);
 
   @Test
   void eachKeyComesBackAsItWasAndInItsOrder() throws IOException {
-    List<SavedKey> keys = IntStream.range(0, 300).mapToObj(this::key).toList();
-    ParsedKeys parsed = new ParsedKeys();
-    keys.forEach(key -> parsed.add(key, random.nextInt(100_000)));
+    List<SavedKey> keys = IntStream.range(0, 3000).mapToObj(this::key).toList();
+    ScratchKeys parsed = new ScratchKeys(new MemoryScratch());
+    keys.forEach(parsed::add);
     for (Set<String> topics : List.of(Set.of("t0"), Set.of("t1"), Set.of("t0", "t1"))) {
       List<SavedKey> read = new ArrayList<>();
       parsed.forEach(topics::contains, read::add);
@@ -33,7 +33,7 @@ class ParsedKeysTest {
   private SavedKey key(int number) {
     return new SavedKey(
         number,
-        "t" + ((number / 20) % 2),
+        "t" + ((number / 700) % 2),
         random.nextInt(9),
         maybe("id").orElse(null),
         bytes(),
