@@ -159,6 +159,7 @@ public final class Planner {
             action.phase() == Phase.MOVE_LEADERSHIP
                 ? action.after(starts.started(), starts.leftStopped())
                 : action);
+    yieldToStoppedBrokers(sorted);
     // A step that forbids an abort comes before the step that aborts.
     if (sorted.stream().anyMatch(action -> action.type() == ClusterAction.ABORT_TRANSACTION)) {
       boolean isAbortUrgent =
@@ -208,6 +209,31 @@ public final class Planner {
       i += together.size();
     }
     return new Plan(steps);
+  }
+
+  /** A transaction that waits for the ISR is no reason to start a broker before its repair. */
+  private static void yieldToStoppedBrokers(List<Action> actions) {
+    List<Integer> stopped =
+        actions.stream()
+            .filter(
+                action -> action.type() == ClusterAction.KEEP_STOPPED && action.broker() != null)
+            .map(action -> action.broker().nodeId())
+            .toList();
+    for (Action restoring :
+        actions.stream().filter(each -> each.type() == Note.RESTORE_ISR).toList()) {
+      List<Target> free =
+          restoring.targets().stream()
+              .filter(
+                  target ->
+                      target.shortIsrs().stream()
+                          .flatMap(isr -> isr.awaited().stream())
+                          .noneMatch(stopped::contains))
+              .toList();
+      actions.remove(restoring);
+      if (!free.isEmpty()) {
+        actions.add(restoring.only(free));
+      }
+    }
   }
 
   private static List<Action> alternatives(Action action) {

@@ -33,7 +33,7 @@ import org.logdiff.brokers.server.KafkaRelease;
  */
 record Repair(Path directory, Recording recording, Questions questions, Tally tally) {
   private static final int MOST_ROUNDS = 2;
-  private static final Pattern STEP = Pattern.compile("(?m)^Step [\\d.]+: (.*)");
+  private static final Pattern STEP = Pattern.compile("(?m)^Step \\w+: (.*)");
   private static final Pattern SAVED = Pattern.compile("(/\\S+disputed-values\\.jsonl)");
   private static final Pattern TABLE = Pattern.compile("(/\\S+\\.table-\\w+\\.csv)");
 
