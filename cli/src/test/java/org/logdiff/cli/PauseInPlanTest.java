@@ -53,6 +53,15 @@ class PauseInPlanTest {
   }
 
   @Test
+  void aFullScreenNamesThePauseButNotTheCommandThatMustWaitForTheRebuild() throws IOException {
+    copy("two-late-replicas");
+    describe(PAUSED, "1,2,3");
+    String screen = screen(1);
+    assertTrue(screen.contains("is still paused by an earlier plan"), screen);
+    assertFalse(screen.contains(RESUME), screen);
+  }
+
+  @Test
   void thePauseHoldsThePresentLags() throws IOException {
     copy("lost-tombstone");
     describe("min.compaction.lag.ms=60000", "1,2,3");

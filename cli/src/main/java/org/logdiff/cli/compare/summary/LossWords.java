@@ -61,7 +61,10 @@ public final class LossWords {
           + (lostKeys.count() == 0 ? "." : " (" + keysInShort() + ").");
     }
     boolean isConditional =
-        isProbable() && loss.kind().isMarker() && loss.symptom() != Symptom.STUCK;
+        isProbable()
+            && loss.kind().isMarker()
+            && loss.symptom() != Symptom.STUCK
+            && loss.symptom() != Symptom.WRONG_OUTCOME;
     String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
     // The name of a directory keeps its case.
     if (effect.startsWith(loss.replica())

@@ -59,7 +59,7 @@ final class FittedScreen {
     LossRows shown = rows.beside(words.causes());
     screen.verdict(words);
     if (detail != Detail.QUIET) {
-      losses(shown, page);
+      losses(shown, words.causes().room(), page);
     }
     screen.belowRows(
         words,
@@ -69,9 +69,11 @@ final class FittedScreen {
     return page.heightOnTerminal();
   }
 
-  private static void losses(LossRows losses, Page page) throws IOException {
+  private static void losses(LossRows losses, Room room, Page page) throws IOException {
     for (LossRows.OfReplica list : losses.lists()) {
-      page.blank();
+      if (!room.isTight() || list.equals(losses.lists().get(0))) {
+        page.blank();
+      }
       page.heading(2, Paint.Style.STRONG, list.heading());
       for (LossRows.Row row : list.rows()) {
         page.spaced(2, "- ", row.missing());

@@ -39,7 +39,7 @@ public final class PlanSection {
 
   /** Nothing if there is nothing to do. */
   public void render(Plan plan, Detail detail) throws IOException {
-    render(plan, lines(plan, detail), detail);
+    render(plan, lines(plan, detail), detail, Room.AMPLE);
   }
 
   /** The titles of the steps that are printed. */
@@ -51,7 +51,8 @@ public final class PlanSection {
     };
   }
 
-  void render(Plan plan, List<PlanOutline.Line> lines, Detail detail) throws IOException {
+  void render(Plan plan, List<PlanOutline.Line> lines, Detail detail, Room room)
+      throws IOException {
     boolean isFull = detail != Detail.SUMMARY;
     if (lines.isEmpty()) {
       return;
@@ -91,7 +92,7 @@ public final class PlanSection {
     }
 
     if (!isFull) {
-      pauseInForce(plan);
+      pauseInForce(plan, room);
     }
     page.blank();
   }
@@ -106,9 +107,15 @@ public final class PlanSection {
     }
   }
 
-  private void pauseInForce(Plan plan) throws IOException {
+  private void pauseInForce(Plan plan, Room room) throws IOException {
     Optional<Advice.Instruction> pause = PlanWords.pauseInForce(plan);
     if (pause.isEmpty()) {
+      return;
+    }
+    // The command must wait for the rebuild, so a full screen does without it.
+    if (room != Room.AMPLE && plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
+      page.paragraph(
+          INDENT, "Compaction is still paused by an earlier plan of logdiff, so the logs grow.");
       return;
     }
     List<Command> commands = pause.get().commands();

@@ -70,7 +70,7 @@ public final class SummaryText {
   public void belowRows(Summary summary, Plan plan, List<PlanOutline.Line> steps, String tip)
       throws IOException {
     if (detail != Detail.QUIET) {
-      paragraphs(summary, true);
+      paragraphs(summary, !summary.causes().room().isTight());
     }
     if (detail == Detail.VERBOSE) {
       return;
@@ -78,7 +78,7 @@ public final class SummaryText {
     Causes causes = summary.causes();
     if ((causes.account().isPresent() || (causes.room() != Room.AMPLE && causes.errors() > 0))
         && detail != Detail.QUIET) {
-      new PlanSection(page, askedKeys).render(plan, steps, detail);
+      new PlanSection(page, askedKeys).render(plan, steps, detail, causes.room());
       shortFoot(summary, tip);
       return;
     }
@@ -87,7 +87,7 @@ public final class SummaryText {
     if (detail != Detail.QUIET && causes.room() == Room.AMPLE && pictured.isPresent()) {
       new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
     }
-    new PlanSection(page, askedKeys).render(plan, steps, detail);
+    new PlanSection(page, askedKeys).render(plan, steps, detail, causes.room());
     int free = SCREEN_LINES - page.heightOnTerminal() - 1;
     boolean hasErrors = causes.errors() > 0;
     // Beside an error nobody takes silence for health, and the last line points to --verbose.
