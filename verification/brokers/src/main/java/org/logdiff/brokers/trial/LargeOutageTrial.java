@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -100,7 +101,13 @@ public final class LargeOutageTrial {
     long lost = topics.stream().mapToLong(topic -> deleted.get(0, topic.keys).cardinality()).sum();
     String count = lost + " tombstones";
     logdiff("risk kafka1 kafka2 kafka3", count);
-    logdiff("start kafka2 --beside kafka1 --beside kafka3", (lost - 2) + " more like it");
+    String start = logdiff("start kafka2 --beside kafka1 --beside kafka3", "DO NOT START");
+    // A full screen has one example, and any other has two.
+    expect(
+        true,
+        Stream.of(lost - 1, lost - 2)
+            .anyMatch(rest -> start.contains("(" + rest + " more like it")),
+        "whether start counts every tombstone");
     stage.start(2);
     for (TopicPartition partition : partitions()) {
       stage.awaitIsr(partition, 1, 2, 3);
@@ -286,7 +293,7 @@ public final class LargeOutageTrial {
     return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
   }
 
-  private void logdiff(String arguments, String expected) throws Exception {
-    tools.start("time \"$LOGDIFF\" " + arguments).ends(1, expected);
+  private String logdiff(String arguments, String expected) throws Exception {
+    return tools.start("time \"$LOGDIFF\" " + arguments).ends(1, expected);
   }
 }
