@@ -141,7 +141,8 @@ public final class NotedHistory {
 
   /** Source: {@code MetadataImage.write}, {@code RecordsSnapshotWriter}. */
   private void trimOnce() {
-    if (trimmedAtMs == Long.MIN_VALUE || snapshot != null) {
+    // Shrinking can make a history shorter than the retention of its metadata log.
+    if (trimmedAtMs == Long.MIN_VALUE || snapshot != null || partition == null) {
       return;
     }
     logStartOffset = offset;
