@@ -2,7 +2,6 @@ package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,9 +38,6 @@ public final class OutcomeDecisions {
    * them, only a set with a new transaction is tried.
    */
   private static final int MOST_SETS = 1000;
-
-  /** Limits the heap for the inquiries that later rounds use again. */
-  private static final int MOST_KEPT_INQUIRIES = 8192;
 
   /** What speaks for an outcome. */
   public enum Basis {
@@ -112,7 +108,6 @@ public final class OutcomeDecisions {
   private final AssumedOutcomes.Draft draft;
   private final AssumedOutcomes assumed;
   private final UncontestedCommits uncontested;
-  private final boolean mayAnyHideRecord;
 
   /** Of all keys, under the outcomes that are assumed so far. */
   private Faults ofAllKeys = Faults.NONE;
@@ -128,7 +123,7 @@ public final class OutcomeDecisions {
     PartitionEvidence.Details details = partition.details().orElseThrow();
     uncontested = details.uncontested();
     keys = details.keys();
-    mayAnyHideRecord = details.keysOfParts().mayAnyHideRecord();
+
     transactions = partition.transactions();
     draft = new AssumedOutcomes.Draft(uncontested::contains);
     assumed = draft.assumed();
@@ -252,41 +247,20 @@ public final class OutcomeDecisions {
         meeting.forEach(part -> draft.set(part, best.isCommitted(part)));
       }
     }
-    Map<TransactionPart, OutcomeInquiry> independent = new HashMap<>();
+
     boolean hasChanged = true;
     for (int round = 0; round < ROUNDS && hasChanged; round++) {
       hasChanged = false;
       KeyProgress ofRound =
           progress.ofStep("deciding the outcomes, round " + (round + 1), parts.size());
-      // A hidden record can matter to keys that are not asked, and so put the running sum off.
-      if (round == 0 || mayAnyHideRecord) {
-        ofAllKeys = keyFaults.of(keys, assumed);
-      }
+      ofAllKeys = keyFaults.of(keys, assumed);
       for (TransactionPart part : parts) {
         boolean wasCommit = assumed.isCommitted(part);
-        decide(rules, inquire(part, independent));
+        decide(rules, OutcomeInquiry.of(part, evidence, keyFaults, evidence.keysToAsk(part)));
         ofRound.advance(1);
         hasChanged |= wasCommit != assumed.isCommitted(part);
       }
     }
-  }
-
-  /**
-   * @param independent has and takes the inquiries that no other part's outcome can change
-   */
-  private OutcomeInquiry inquire(
-      TransactionPart part, Map<TransactionPart, OutcomeInquiry> independent) {
-    if (independent.containsKey(part)) {
-      return independent.get(part);
-    }
-    List<KeyEvaluation> asked = evidence.keysToAsk(part);
-    OutcomeInquiry inquiry = OutcomeInquiry.of(part, evidence, keyFaults, asked);
-    if (!mayAnyHideRecord
-        && independent.size() < MOST_KEPT_INQUIRIES
-        && asked.stream().allMatch(key -> key.unprovenParts().equals(List.of(part)))) {
-      independent.put(part, inquiry);
-    }
-    return inquiry;
   }
 
   private void decide(List<OutcomeRule> rules, OutcomeInquiry ofOwnKeys) {

@@ -122,11 +122,6 @@ public final class KeysOfParts {
     return IntStream.range(0, Integer.SIZE).anyMatch(replica -> mayHideRecord(part, replica));
   }
 
-  /** If not, each key depends only on the outcomes of the parts in which it has records. */
-  public boolean mayAnyHideRecord() {
-    return taken.mayAnyHideRecord();
-  }
-
   private boolean mayHideRecord(TransactionPart part, int replica) {
     return taken.isOpenQuestion(replica, part) && taken.hidesRecord(part, replica, -1);
   }

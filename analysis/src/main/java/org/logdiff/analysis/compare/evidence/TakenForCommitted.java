@@ -78,11 +78,6 @@ final class TakenForCommitted {
             highestHidden[pair.getValue()] = Math.max(highestHidden[pair.getValue()], last));
   }
 
-  /** If not, {@link #isAnyHiding} is false whatever the outcomes. */
-  boolean mayAnyHideRecord() {
-    return Arrays.stream(highestHidden).anyMatch(offset -> offset >= 0);
-  }
-
   /** Whether one of some parts {@link #isOn} a replica and {@link #hidesRecord} above an offset. */
   boolean isAnyHiding(
       int replica, long offset, AssumedOutcomes reading, Predicate<TransactionPart> among) {
