@@ -290,7 +290,7 @@ public final class Gate {
         && (!present.serves(key, decision) || present.hidesNewerRecord(key))) {
       throw new MissingJournal(
           "The last record of key %s in %s looks like one that an earlier run of the script wrote, but the journal of that run is not here. Only the journal shows which records may be replaced, and which of them hide a producer's record."
-              .formatted(key.readable(), Shown.partition(key.partitionName())));
+              .formatted(Shown.foreign(key.readable()), Shown.partition(key.partitionName())));
     }
   }
 

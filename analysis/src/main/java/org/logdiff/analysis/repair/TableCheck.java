@@ -105,7 +105,7 @@ public final class TableCheck {
           table,
           line,
           "this row would change what is decided for key %s, but its column key has another text. Correct that cell."
-              .formatted(key.readable()));
+              .formatted(Shown.foreign(key.readable())));
     }
   }
 

@@ -195,6 +195,6 @@ final class BlankTable {
             + (value.timestampMs() < 0
                 ? ""
                 : " with the timestamp " + Phrases.time(value.timestampMs()))
-            + (value.isOutdated().orElse(false) ? " (a later record replaced or deleted it)" : ""));
+            + (value.isOutdated().orElse(false) ? " (it is outdated or was aborted)" : ""));
   }
 }

@@ -203,7 +203,8 @@ final class ChangeText {
       case SAMPLE -> "the answer none about a sample";
       case NO_ANSWER -> "nobody has answered";
       case SEVERAL_VALUES -> "a list cannot choose between several values";
-      case OUTDATED -> "the answer says that the key exists, but its saved value is outdated";
+      case OUTDATED ->
+          "the answer says that the key exists, but its saved value is outdated or was aborted";
       case LIST_AGAINST_TABLE -> "the list contradicts the table";
       case LIST_AGAINST_COMPARISON -> "the list contradicts what the comparison has proven";
       case BACKUP_AGAINST_PLAN -> "the backup contradicts the plan";

@@ -123,7 +123,7 @@ final class GateResult {
       out.accept(
           "Ask the teams that produce to these topics. They look in the system that the data comes from, and not in the topic, and give one of these:");
       out.accept(
-          "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. Some rows test the answer, and are never written.");
+          "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. If a row has several values, copy the decision beside the right one. Some rows test the answer, and are never written.");
       out.accept(
           "  - For each topic, a list of all keys that exist today, with one key on each line and a last line END.");
       out.accept("The table of the undecided keys is " + table.path(stem));

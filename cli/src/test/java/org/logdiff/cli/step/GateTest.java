@@ -414,7 +414,6 @@ class GateTest {
   void theTableOfLogDirsAloneIsThatOfTheScript() throws IOException {
     save();
     assertEquals(
-        topic.blankTable(),
-        topic.tableOfLogDirs().replace(" (a later record replaced or deleted it)", ""));
+        topic.blankTable(), topic.tableOfLogDirs().replace(" (it is outdated or was aborted)", ""));
   }
 }

@@ -87,6 +87,7 @@ decide_keys() {
   fi
   ask_gate ${answers[@]+"${answers[@]}"}
   if [ -s "$work/undecided" ]; then
+    "$acts" || [ -z "${answers[*]:-}" ] || stop 'the answer leaves keys undecided.'
     "$acts" || return 0
     offer_sample
   fi

@@ -370,7 +370,8 @@ main() {
   omissions
   if ! "$acts"; then
     [ -n "$BOOTSTRAP_SERVER" ] || say 'No cluster was asked: give HOST:PORT to have the steps checked.'
-    say 'Nothing was changed. Add --execute to carry out the plan.'
+    ((left_out == 0)) || say 'Nothing was changed. A step above would stop, or be left out.'
+    ((left_out)) || say 'Nothing was changed. Add --execute to carry out the plan.'
   elif ((left_out == 0)) && [ -s "$work/for-owners" ]; then
     say "The plan is carried out on the cluster. The steps for the applications are still to be done:$(<"$work/for-owners")."
   elif ((left_out == 0)); then

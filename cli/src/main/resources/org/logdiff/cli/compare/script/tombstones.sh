@@ -12,7 +12,7 @@ check_facts() { :; }
 
 choose_rows() { keys >"$work/rows"; }
 
-# The gate saves each value from a whole backup, shows the change, and leaves it in $work/released.
+# The gate saves the values, shows the change, and leaves it in $work/released.
 pass_gate() {
   local backup saved=${journal%.journal}.jsonl LOGDIFF=$LOGDIFF
   [ "$LOGDIFF" = none ] || has_logdiff || ! has_script_steps || LOGDIFF=own_logdiff
@@ -35,7 +35,7 @@ pass_gate() {
   established BACKUP_IS_COMPLETE
 }
 
-# Writes the keys that must have no new value, and the further partitions in which to look for one.
+# The keys that must have no new value, and the further partitions to search.
 select_keys() { cp "$work/rows" "$work/keys" && touch "$work/searched"; }
 
 # Prints TOPIC PARTITION once for each partition of some files of rows.

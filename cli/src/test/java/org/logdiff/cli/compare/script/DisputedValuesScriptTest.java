@@ -177,6 +177,11 @@ class DisputedValuesScriptTest {
     tools
         .run("script", "", "--decisions", list.toString(), SERVER)
         .ends(0, "second: consumers get the value of offset 2 today");
+    Files.writeString(list, "everywhere\nlater\nSECOND\nEND\n");
+    tools
+        .run("script", "", "--decisions", list.toString(), SERVER)
+        .ends(1, "would stop here: the answer leaves keys undecided")
+        .never("Add --execute");
     execute("").ends(1, QUESTION);
   }
 
