@@ -305,6 +305,8 @@ public final class ManyMarkersTrial {
   }
 
   private void logdiff(String arguments) throws Exception {
-    tools.start("time \"$LOGDIFF\" " + arguments).ends(1, "Broker 2 is wrong");
+    String said =
+        tools.start("time \"$LOGDIFF\" " + arguments).ends(1, "Rebuild 3 partitions on broker 2");
+    expect(true, said.contains("correct in these partitions"), "whether the cause is proven");
   }
 }
