@@ -3,6 +3,7 @@ package org.logdiff.analysis.repair;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -21,6 +22,11 @@ public final class AddedPartitions {
 
   /** Fewer keys often fit the partitioner of another client by chance. */
   private static final int LEAST_KEYS_OF_OTHER_CLIENT = 8;
+
+  /**
+   * The sample may have only keys of partition 0, and those always fit a topic of one partition.
+   */
+  private static final int KEYS_OF_EACH_PARTITION = 8;
 
   private AddedPartitions() {}
 
@@ -43,6 +49,8 @@ public final class AddedPartitions {
   /** The topics whose saved keys fit Kafka's default partitioner only with fewer partitions. */
   static Set<String> grownTopics(Decisions decisions) throws IOException {
     Map<String, Map<Bytes, ScopedPartition>> samples = new HashMap<>();
+    Map<String, Integer> seenByPartition = new HashMap<>();
+    Set<String> withOtherPartitioner = new HashSet<>();
     if (decisions.scope().values().stream().anyMatch(each -> each.partitionCount() > 1)) {
       decisions.forEach(
           key -> {
@@ -51,8 +59,14 @@ public final class AddedPartitions {
             if (sample.size() < MOST_SAMPLED_KEYS) {
               sample.put(key.key(), decisions.partitionOf(key));
             }
+            if (seenByPartition.merge(key.partitionName(), 1, Integer::sum)
+                    <= KEYS_OF_EACH_PARTITION
+                && !fitsAnyCount(key.key(), decisions.partitionOf(key))) {
+              withOtherPartitioner.add(key.topic());
+            }
           });
     }
+    samples.keySet().removeAll(withOtherPartitioner);
     samples
         .values()
         .removeIf(
@@ -66,6 +80,12 @@ public final class AddedPartitions {
                       .noneMatch(fewer -> fits(sample, ClientHashes::java, fewer));
             });
     return samples.keySet();
+  }
+
+  private static boolean fitsAnyCount(Bytes key, ScopedPartition partition) {
+    long hash = ClientHashes.java(key);
+    return IntStream.rangeClosed(1, partition.partitionCount())
+        .anyMatch(count -> hash % count == partition.partition());
   }
 
   private static boolean fits(
