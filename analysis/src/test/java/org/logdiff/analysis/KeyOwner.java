@@ -25,6 +25,7 @@ final class KeyOwner {
   private final List<DisputedKey> saved;
   private final Set<String> harms;
   private boolean hasWritten;
+  private boolean waitsForTransaction;
 
   KeyOwner(
       RunningCluster cluster,
@@ -70,6 +71,11 @@ final class KeyOwner {
     return hasWritten;
   }
 
+  /** The script then stops, and is to be run again when the transaction has ended. */
+  boolean waitsForTransaction() {
+    return waitsForTransaction;
+  }
+
   /** The brokers that had every key as the owner decides it. */
   Set<Integer> serving() {
     Set<Integer> brokers = new TreeSet<>(cluster.replicas());
@@ -101,6 +107,14 @@ final class KeyOwner {
       long end = key.partition().disputes().endOffset();
       if (skipsKeysWrittenSince
           && log.stream().anyMatch(record -> record.offset() >= end && text.equals(record.key()))) {
+        long stableOffset = cluster.aftermath().replica(cluster.leader()).lastStableOffset();
+        waitsForTransaction |=
+            log.stream()
+                .noneMatch(
+                    record ->
+                        end <= record.offset()
+                            && record.offset() < stableOffset
+                            && text.equals(record.key()));
         continue;
       }
       Optional<ModelRecord> truth = living(text);

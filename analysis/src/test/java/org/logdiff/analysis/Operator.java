@@ -79,6 +79,7 @@ final class Operator {
   private boolean areCopiesSaved;
   private final RealLife life;
   private KeyOwner owner;
+  private boolean isWritePostponed;
   private boolean areKeysDecided;
   private boolean isRepairedBySample;
   private boolean areAskedKeysDeleted;
@@ -130,6 +131,11 @@ final class Operator {
 
   boolean shouldAskedKeyExist() {
     return shouldAskedKeyExist;
+  }
+
+  /** Whether a write that the repair needs is left to a later run. */
+  boolean waitsForTransaction() {
+    return isWritePostponed;
   }
 
   /** What happens between the comparison and the first step. */
@@ -315,7 +321,10 @@ final class Operator {
       case DECIDE_KEYS, ASK_ABOUT_APPLICATIONS ->
           areKeysDecided = mishap != Mishap.OWNER_DOES_NOT_ANSWER;
       case ASK_ABOUT_ENTRIES -> askAboutEntries(target);
-      case WRITE_KEYS -> writeKeys(target);
+      case WRITE_KEYS -> {
+        writeKeys(target);
+        isWritePostponed = owner.waitsForTransaction();
+      }
       case WRITE_FOR_CONSUMERS -> {
         if (isAskedToWrite && !owner.hasWritten()) {
           writeKeys(target);

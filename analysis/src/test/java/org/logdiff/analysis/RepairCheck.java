@@ -159,6 +159,7 @@ final class RepairCheck {
       problems.add("it cannot be carried out: " + operator.refusals().get(0));
     } else if (isDecided
         && !isRepairLeftOut
+        && !operator.waitsForTransaction()
         && has(ClusterAction.COMPARE)
         && mishap != Operator.Mishap.OTHER_CLUSTER
         && cluster.isr().equals(cluster.replicas())) {
