@@ -41,6 +41,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
   private final LongTable cells;
   private final ScratchKeys keys;
   private final BitSet writtenSince = new BitSet();
+  private final BitSet uncommitted = new BitSet();
 
   /**
    * @param path where the caller saves the values
@@ -88,6 +89,17 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
     }
   }
 
+  /**
+   * False if no replica has a value any more, as after a rebuild. A tombstone would then only be a
+   * second deletion for the consumers. A newer record may be of an interrupted run, which the
+   * writer has to finish.
+   */
+  public boolean isNeeded(SavedKey key) {
+    return !key.values().isEmpty()
+        || uncommitted.get(key.number())
+        || writtenSince.get(key.number());
+  }
+
   private void read(ScopedPartition partition, int broker, int column) throws BadInput {
     backup.read(
         partition.name(),
@@ -98,6 +110,8 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
             writtenSince.set(row);
           } else if (row >= 0 && isCommitted) {
             cells.set(row, column, scratch.put(DisputedKeys.encoded(found.record())) + 1);
+          } else if (row >= 0) {
+            uncommitted.set(row);
           }
         });
   }

@@ -147,7 +147,9 @@ public final class TableCheck {
     Map<Integer, Boolean> fates = copies.isEmpty() ? Map.of() : fatesOfWrong(copies.get());
     wrong.forEach(
         (id, key) -> {
-          of(id.group()).doubt();
+          if (!Objects.equals(fates.get(id.keyHash()), !id.isLive())) {
+            of(id.group()).doubt();
+          }
           if (copies.isEmpty() || Objects.equals(fates.get(id.keyHash()), id.isLive())) {
             all.add(id.isLive(), !id.isLive(), key);
           }

@@ -49,7 +49,7 @@ record AnswerText(Consumer<String> out) {
                   keys(table.uncheckedRows()),
                   live + deleted == 0
                       ? "no control row confirms it"
-                      : "the rows say accept, or too few control rows with such keys are filled in"));
+                      : "the rows say accept, or too few control rows with such keys confirm it"));
     } else if (table.keptRows() > 0 && deleted == 0) {
       out.accept("  Without a deleted control key, it could not be checked for soft-deleted rows.");
     }

@@ -28,6 +28,7 @@ import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.output.csv.Cells;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Row;
 import org.logdiff.cli.writer.RowReader;
@@ -74,7 +75,8 @@ final class TombstoneStep {
           new Gate(
               decisions,
               Optional.of(new PresentLogs(decisions, backup)),
-              new Gate.Request(true, hasJournal, false, any -> true));
+              new Gate.Request(true, hasJournal, false, keys::isNeeded));
+      showNeedless(keys);
       show(gate, keys.path(), stem + ".change.csv");
       if (ground == Ruling.Ground.COMPARISON) {
         writeSearched(gate.grownTopics());
@@ -124,6 +126,16 @@ final class TombstoneStep {
             file.append(SavedLine.of(key)).append('\n');
           }
         });
+  }
+
+  private void showNeedless(ListedDeletions keys) throws IOException {
+    BitSet needless = new BitSet();
+    keys.forEach(key -> needless.set(key.number(), !keys.isNeeded(key)));
+    if (!needless.isEmpty()) {
+      out.accept(
+          "No tombstone is written for %s that no replica has any more."
+              .formatted(Phrases.count(needless.cardinality(), "key", "keys")));
+    }
   }
 
   private void show(Gate gate, Path saved, String changeFile) throws IOException {

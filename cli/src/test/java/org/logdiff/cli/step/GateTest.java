@@ -221,9 +221,10 @@ class GateTest {
     assertFalse(Files.exists(folder.resolve("released")));
     assertSays(
         topic.step(0, "tombstones", "--decided-by=candidates"),
-        "one: consumers get the value of offset 1 today");
+        "one: consumers get the value of offset 1 today",
+        "No tombstone is written for 1 key that no replica has");
     assertEquals(
-        Stream.of("one", "a", "gone").map(row::formatted).toList(),
+        Stream.of("one", "a").map(row::formatted).toList(),
         Files.readAllLines(folder.resolve("released")));
   }
 
@@ -256,6 +257,17 @@ class GateTest {
     LIVE.forEach(key -> topic.log.append(key, null));
     topic.fetch();
     assertSays(topic.answer(0, filled(blank, key -> false)), "could not be checked");
+  }
+
+  @Test
+  void oneControlThatWasDeletedMeanwhileCastsNoDoubt() throws IOException {
+    List<String> live = IntStream.rangeClosed(10, 120).mapToObj(Integer::toString).toList();
+    topic.save(live, List.of("121"));
+    String blank = topic.blankTable();
+    topic.log.append("120", null);
+    topic.fetch();
+    topic.answer(0, filled(blank, live.subList(0, 110)::contains));
+    assertFalse(topic.needsApproval());
   }
 
   @Test
