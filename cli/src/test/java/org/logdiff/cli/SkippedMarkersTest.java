@@ -107,6 +107,11 @@ class SkippedMarkersTest {
   }
 
   @Test
+  void theComparisonThatTxnsOffersNamesItsTopics() {
+    assertSays(text("txns", SAMPLE.brokers()), " -t foo ", " -t table ");
+  }
+
+  @Test
   void theAnswerAboutAKeyDoesNotTakeTheServedOutcomeForTheTrueOne() {
     for (List<Path> brokers : List.of(SAMPLE.brokers(), SAMPLE.brokers().subList(0, 1))) {
       String hidden = key("order-2", brokers);

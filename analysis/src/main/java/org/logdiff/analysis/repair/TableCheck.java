@@ -147,9 +147,7 @@ public final class TableCheck {
     Map<Integer, Boolean> fates = copies.isEmpty() ? Map.of() : fatesOfWrong(copies.get());
     wrong.forEach(
         (id, key) -> {
-          if (!Objects.equals(fates.get(id.keyHash()), !id.isLive())) {
-            of(id.group()).doubt();
-          }
+          of(id.group()).doubt();
           if (copies.isEmpty() || Objects.equals(fates.get(id.keyHash()), id.isLive())) {
             all.add(id.isLive(), !id.isLive(), key);
           }
@@ -188,6 +186,7 @@ public final class TableCheck {
 
   /**
    * @param unmatchedRows those that a failed lookup may have filled in
+   * @param changedControls those that it contradicts, and whose fate is no longer known
    */
   public record Result(
       AnswerCheck controls,
@@ -195,9 +194,10 @@ public final class TableCheck {
       long keptRows,
       long uncheckedRows,
       long unmatchedRows,
-      boolean hasOldForm) {}
+      boolean hasOldForm,
+      long changedControls) {}
 
   public Result result() {
-    return new Result(all, rows, keptRows, uncheckedRows, unmatchedRows, hasOldForm);
+    return new Result(all, rows, keptRows, uncheckedRows, unmatchedRows, hasOldForm, wrong.size());
   }
 }

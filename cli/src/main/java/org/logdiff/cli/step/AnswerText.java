@@ -47,9 +47,11 @@ record AnswerText(Consumer<String> out) {
           "  The answer could not be checked for %s, because %s."
               .formatted(
                   keys(table.uncheckedRows()),
-                  live + deleted == 0
-                      ? "no control row confirms it"
-                      : "the rows say accept, or too few control rows with such keys confirm it"));
+                  table.changedControls() > 0
+                      ? "it contradicts control keys that the application may have deleted or created since"
+                      : live + deleted == 0
+                          ? "no control row confirms it"
+                          : "the rows say accept, or too few control rows with such keys confirm it"));
     } else if (table.keptRows() > 0 && deleted == 0) {
       out.accept("  Without a deleted control key, it could not be checked for soft-deleted rows.");
     }

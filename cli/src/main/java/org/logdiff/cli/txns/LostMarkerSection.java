@@ -93,7 +93,12 @@ record LostMarkerSection(List<LostMarker> lost) {
             .and(
                 partitions.size() == 1
                     ? List.of("-p " + Shell.word(partitions.get(0)))
-                    : List.of()));
+                    // Of a running cluster, the comparison otherwise fetches only the compacted
+                    // topics.
+                    : partitions.stream()
+                        .map(each -> "-t " + Shell.word(each.substring(0, each.lastIndexOf('-'))))
+                        .distinct()
+                        .toList()));
     page.blank();
   }
 }

@@ -260,14 +260,16 @@ class GateTest {
   }
 
   @Test
-  void oneControlThatWasDeletedMeanwhileCastsNoDoubt() throws IOException {
+  void aControlThatWasDeletedMeanwhileIsNamedAsTheReasonForDoubt() throws IOException {
     List<String> live = IntStream.rangeClosed(10, 120).mapToObj(Integer::toString).toList();
     topic.save(live, List.of("121"));
     String blank = topic.blankTable();
     topic.log.append("120", null);
     topic.fetch();
-    topic.answer(0, filled(blank, live.subList(0, 110)::contains));
-    assertFalse(topic.needsApproval());
+    assertSays(
+        topic.answer(0, filled(blank, live.subList(0, 110)::contains)),
+        "may have deleted or created since");
+    assertTrue(topic.needsApproval());
   }
 
   @Test

@@ -318,6 +318,11 @@ public final class Leadership {
     return isr.isPresent() && replica.nodeId().filter(isr.get()::contains).isPresent();
   }
 
+  /** With eligible leader replicas, the ISR of a partition without a leader is empty. */
+  public boolean hasEmptyIsr() {
+    return isr.filter(List::isEmpty).isPresent();
+  }
+
   /** Whether it is known to be out of the ISR in that state. */
   public boolean isOutOfSync(Replica replica) {
     return isr.isPresent() && replica.nodeId().isPresent() && !isInSync(replica);

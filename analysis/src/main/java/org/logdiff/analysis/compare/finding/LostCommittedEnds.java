@@ -4,6 +4,8 @@ import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -13,12 +15,21 @@ import org.logdiff.analysis.report.OffsetRange;
  * A torn tail is harmless only above the high watermark. Below it, the log has lost committed
  * records, and the other replicas truncate theirs if that log is elected.
  */
-public record LostCommittedEnds(List<Replica> replicas, Placement placement) {
+public record LostCommittedEnds(
+    List<Replica> replicas, Placement placement, TopicConfiguration settings) {
   /** The same findings, with the torn tails that cost committed records marked as such. */
   public List<Finding> markedIn(List<Finding> findings) {
     return findings.stream()
         .map(each -> each.kind() == FindingKind.TORN_TAIL ? marked(each) : each)
         .toList();
+  }
+
+  private boolean mayBeElected(Replica replica) {
+    return placement.mayLeadAsItIs(replica.nodeId().orElse(null))
+        || settings
+            .last(replica.nodeId())
+            .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
+            .asBoolean();
   }
 
   private Finding marked(Finding torn) {
@@ -34,7 +45,7 @@ public record LostCommittedEnds(List<Replica> replicas, Placement placement) {
     // LogBounds judges a checkpoint that a clean shutdown contradicts.
     if (highWatermark <= endOffset
         || replica.lastStop().hasClosedAt(endOffset)
-        || !(isLostOnAll || placement.mayLeadAsItIs(replica.nodeId().orElse(null)))) {
+        || !(isLostOnAll || mayBeElected(replica))) {
       return torn;
     }
     String own =

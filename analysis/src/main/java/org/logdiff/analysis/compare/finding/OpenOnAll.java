@@ -35,6 +35,7 @@ import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.format.TopicPartition;
 
 /**
  * A transaction that holds up the consumers of all replicas alike, and does not end by itself or
@@ -203,7 +204,7 @@ public record OpenOnAll(
     return transactions.lostOnAll().stream()
         .filter(
             loss ->
-                loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !context.areAllGiven())
+                loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !areAllAssignedGiven())
         .limit(1)
         .map(
             loss ->
@@ -212,6 +213,20 @@ public record OpenOnAll(
                     "why the replicas lack the marker after offset " + loss.offsets().last(),
                     "if another replica compacted it away, these may have missed tombstones too. Give all replicas, with the metadata log or with the output of kafka-topics.sh --describe in --config",
                     true));
+  }
+
+  /** By the metadata log, a description of the topic, or the running cluster. */
+  private boolean areAllAssignedGiven() {
+    List<Integer> assigned =
+        context
+            .cluster()
+            .placement(TopicPartition.parse(context.partition()).orElseThrow())
+            .replicas();
+    return !assigned.isEmpty()
+        && context.replicas().stream()
+            .flatMap(each -> each.nodeId().stream())
+            .toList()
+            .containsAll(assigned);
   }
 
   List<NotExamined> doubtsAboutLostMarkers() {
@@ -253,7 +268,7 @@ public record OpenOnAll(
               .findFirst();
       if (onSome.isPresent() && outlook.waiting() != Outlook.Waiting.HELPS) {
         findings.addAll(truncated.of(onSome.get()));
-      } else if (!outlook.lostOnAll().isEmpty()) {
+      } else if (!outlook.lostOnAll().isEmpty() || hasNoLeaderToAskFor()) {
         judged.add(outlook);
       }
     }
@@ -263,6 +278,14 @@ public record OpenOnAll(
         new LostOnAllFindings(context.partition(), context.topicId(), context.replicas())
             .of(transactions.lostOnAll(), judged));
     return findings;
+  }
+
+  /**
+   * Otherwise {@link #needsLeader} is the note about a completed transaction without its marker.
+   */
+  private boolean hasNoLeaderToAskFor() {
+    return context.cluster().leadership().hasEmptyIsr()
+        || context.replicas().stream().allMatch(each -> each.fetched().isPresent());
   }
 
   private OutlookSource.Answer answer(OpenAtLogEnd transaction, List<Integer> holders) {

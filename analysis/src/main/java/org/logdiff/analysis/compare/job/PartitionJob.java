@@ -285,7 +285,7 @@ public final class PartitionJob {
           clause -> compared.setPremises(compared.premises().withBrokerLogs(clause)));
       addStarts(compared, listings);
       compared.setFindings(
-          new LostCommittedEnds(replicas, cluster.placement(partition))
+          new LostCommittedEnds(replicas, cluster.placement(partition), cluster.configuration())
               .markedIn(compared.findings()));
       Optional<ElectionForecast> forecast = cluster.forecast(partition, replicas);
       Optional<ElectionFindings> election =

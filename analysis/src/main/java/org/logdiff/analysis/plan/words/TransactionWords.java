@@ -187,7 +187,7 @@ record TransactionWords(Subject subject) {
                 + subject.partitions()
                 + ", and do not abort it until then")
         .say(
-            "The transaction may be healthy, and its producer may still commit it. Check that every partition of __transaction_state has a leader. Bring back the brokers of those that have none.",
+            "The producer may be running a transaction there, and may still commit it. Check that every partition of __transaction_state has a leader. Bring back the brokers of those that have none.",
             TOOLS.describe(List.of(TransactionCoordinatorLog.TOPIC)))
         .say(
             "Then ask the running cluster, as a user who may read __transaction_state, and follow the plan that it prints. Or copy that topic again from all brokers, some minutes after the data.",

@@ -156,7 +156,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                     partition,
                     loss.producerId(),
                     loss.offsets(),
-                    "the coordinator has completed the transaction, and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Run logdiff txns --open on all brokers"))
+                    "the coordinator has completed the transaction, and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers"))
         .toList();
   }
 

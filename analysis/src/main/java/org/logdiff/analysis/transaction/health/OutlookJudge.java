@@ -504,7 +504,9 @@ public final class OutlookJudge {
         (isEnding() && entry.producerEpoch() > data.epoch())
             || ((isEnding() || reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
                 && owners.isMarkerDue());
-    return isDecided ? owners.match().isCommit().orElse(null) : null;
+    // The next coordinator may lack an entry that is not replicated, and decide otherwise.
+    boolean mayBeTruncated = isEnding() && !entry.isReplicated();
+    return isDecided && !mayBeTruncated ? owners.match().isCommit().orElse(null) : null;
   }
 
   private Outlook outlook(Reason reason, Optional<End> end, List<LostOnAll> lost) {

@@ -128,7 +128,24 @@ public record AgreementJudge(
         has(less, "inconsistent")
             && (!has(more, "inconsistent")
                 || (namesCorrectReplica(less) && !namesCorrectReplica(more)));
+    if (isWeaker
+        && has(more, "inconsistent")
+        && errors(less).anyMatch(this::deniesOutageThatHappened)) {
+      return Outcome.NAMED_ASSUMPTION_IS_REFUTED;
+    }
     return isWeaker ? Outcome.WEAKER_WITH_MORE_EVIDENCE : Outcome.NO_WEAKER;
+  }
+
+  private boolean deniesOutageThatHappened(JsonNode finding) {
+    return finding
+        .path("assumptions")
+        .valueStream()
+        .map(JsonNode::asText)
+        .anyMatch(
+            assumed ->
+                returned.stream()
+                    .anyMatch(
+                        node -> assumed.matches(".*kafka" + node + "\\b.* had no outage:.*")));
   }
 
   private static Stream<JsonNode> errors(JsonNode partition) {

@@ -41,6 +41,10 @@ public enum Outcome {
   NO_WEAKER(false),
   /** A probable cause is no longer the likeliest, because the metadata log supports its rival. */
   NAMED_RIVAL_CAUSE_IS_RECORDED(false),
+  /**
+   * A replica was called correct on the printed assumption that it had no outage, and it had one.
+   */
+  NAMED_ASSUMPTION_IS_REFUTED(false),
   WEAKER_WITH_MORE_EVIDENCE(true),
 
   RIGHT_MARKER_ADVISED(false),
