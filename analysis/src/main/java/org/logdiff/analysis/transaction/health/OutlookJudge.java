@@ -505,7 +505,7 @@ public final class OutlookJudge {
             || ((isEnding() || reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
                 && owners.isMarkerDue());
     // The next coordinator may lack an entry that is not replicated, and decide otherwise.
-    boolean mayBeTruncated = isEnding() && !entry.isReplicated();
+    boolean mayBeTruncated = reason == Reason.COORDINATOR_OFFLINE && !entry.isReplicated();
     return isDecided && !mayBeTruncated ? owners.match().isCommit().orElse(null) : null;
   }
 
