@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
@@ -268,7 +269,7 @@ public record OpenOnAll(
               .findFirst();
       if (onSome.isPresent() && outlook.waiting() != Outlook.Waiting.HELPS) {
         findings.addAll(truncated.of(onSome.get()));
-      } else if (!outlook.lostOnAll().isEmpty() || hasNoLeaderToAskFor()) {
+      } else if (!outlook.lostOnAll().isEmpty() || hasNoLeaderToAskFor(producerId)) {
         judged.add(outlook);
       }
     }
@@ -283,8 +284,12 @@ public record OpenOnAll(
   /**
    * Otherwise {@link #needsLeader} is the note about a completed transaction without its marker.
    */
-  private boolean hasNoLeaderToAskFor() {
-    return context.cluster().leadership().hasEmptyIsr()
+  private boolean hasNoLeaderToAskFor(long producerId) {
+    boolean seemsSkipped =
+        transactions.lostOnAll().stream()
+            .anyMatch(
+                each -> each.producerId() == producerId && each.event() == LifeEvent.NO_LEADER);
+    return (seemsSkipped && context.cluster().leadership().hasEmptyIsr())
         || context.replicas().stream().allMatch(each -> each.fetched().isPresent());
   }
 
