@@ -141,7 +141,13 @@ public record InterruptedData(
   /** The same data, in a log whose end is known to lie in a leader epoch that has no batch yet. */
   InterruptedData until(int presentEpoch) {
     Stretch last = last();
-    if (!last.isAtLogEnd || presentEpoch <= last.laterLeaderEpoch) {
+    // A leader that was cut off may have taken the next transaction's data too.
+    boolean isOfLastLeader =
+        isOpen()
+            && remains == Remains.BATCHES
+            && !last.hasGapAfter
+            && batches.get(batches.size() - 1).leaderEpoch() == last.leaderEpoch;
+    if (!(last.isAtLogEnd || isOfLastLeader) || presentEpoch <= last.laterLeaderEpoch) {
       return this;
     }
     List<Stretch> all = new ArrayList<>(stretches.subList(0, stretches.size() - 1));
@@ -153,7 +159,7 @@ public record InterruptedData(
             last.leaderEpoch,
             presentEpoch,
             last.skipsLeaderEpoch || presentEpoch > last.laterLeaderEpoch + 1,
-            true,
+            last.isAtLogEnd,
             last.hasGapAfter));
     return new InterruptedData(
         producerId,

@@ -78,7 +78,10 @@ record SkipsWithoutData(
    */
   private boolean mayHaveWritten(LoggedTransaction transaction, int earlier) {
     List<Outage> outages = outages();
+    // Skewed clocks can put the start of the first one inside the outage.
+    boolean isFirstLogged = earlier == 0 && evidence.history().skipOf(transaction).isPresent();
     return transaction.isCommit()
+        || isFirstLogged
         || outages.stream()
             .anyMatch(each -> evidence.history().hasOutlivedFencing(each.from().leaderEpoch() - 1))
         || (earlier < Math.max(1, outages.size())
