@@ -33,7 +33,8 @@ record SkipsWithoutData(
     List<LostOnAll> retried = new ArrayList<>();
     List<LoggedTransaction> skipped = new ArrayList<>();
     boolean followsData = gap.last().previousOffset() >= 0;
-    for (LoggedTransaction each : alignment.vanishedAt(gap.last().offsets().first())) {
+    for (LoggedTransaction each :
+        alignment.vanishedAt(gap.last().offsets().first(), this::hasLoggedSkip)) {
       if (each.kind() != LoggedTransaction.Kind.REGISTERED || !each.times().isComplete()) {
         skipped.clear();
       } else if (isSkipped(each, 0)) {
@@ -54,6 +55,10 @@ record SkipsWithoutData(
             losses.stream().max(Comparator.comparing(LostOnAll::isProven)).stream(),
             retried.stream())
         .toList();
+  }
+
+  private boolean hasLoggedSkip(LoggedTransaction transaction) {
+    return transaction.times().isComplete() && evidence.history().skipOf(transaction).isPresent();
   }
 
   private List<Outage> outages() {
@@ -79,7 +84,7 @@ record SkipsWithoutData(
   private boolean mayHaveWritten(LoggedTransaction transaction, int earlier) {
     List<Outage> outages = outages();
     // Skewed clocks can put the start of the first one inside the outage.
-    boolean isFirstLogged = earlier == 0 && evidence.history().skipOf(transaction).isPresent();
+    boolean isFirstLogged = earlier == 0 && hasLoggedSkip(transaction);
     return transaction.isCommit()
         || isFirstLogged
         || outages.stream()

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction.Protocol;
@@ -252,14 +253,22 @@ public final class TransactionAlignment {
    * left neither data nor a marker.
    *
    * @param offset between the two, or beyond the first or the last batch
+   * @param isSkipped whether a transaction is known to have got no marker, so that the marker
+   *     before the offset is not its own
    */
-  public List<LoggedTransaction> vanishedAt(long offset) {
+  public List<LoggedTransaction> vanishedAt(long offset, Predicate<LoggedTransaction> isSkipped) {
     if (!isAligned()) {
       return List.of();
     }
     int next = (int) batches.stream().filter(each -> each.firstOffset() <= offset).count();
     int start = all.indexOf(rules.sequence.stream().findFirst().orElse(all.get(0)));
     int from = next == 0 ? 0 : start + highestAt(next - 1) + 1;
+    while (next > 0
+        && !batches.get(next - 1).isData()
+        && from > start + lowestAt(next - 1) + 1
+        && isSkipped.test(all.get(from - 1))) {
+      from--;
+    }
     int to = next == batches.size() ? all.size() : start + lowestAt(next);
     return all.subList(from, Math.max(from, to));
   }
