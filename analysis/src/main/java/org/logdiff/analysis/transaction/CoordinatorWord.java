@@ -6,6 +6,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /** What the transaction coordinator's log says of a producer's transaction. */
 public interface CoordinatorWord {
@@ -23,14 +25,18 @@ public interface CoordinatorWord {
       long producerId, short dataEpoch, long firstTimestamp, long lastTimestamp);
 
   /**
-   * As {@link #decision}, for data that follows a COMMIT of its own producer epoch in the
-   * partition.
+   * As {@link #decision}, for data that is still in the partition.
    *
-   * @param markerMs the timestamp of that marker; -1 if there is none
+   * @param markerMs the timestamp of a COMMIT of the data's epoch below the data; -1 for none
    */
-  default Optional<Decision> decisionAfter(
-      long markerMs, long producerId, short dataEpoch, long firstTimestamp, long lastTimestamp) {
-    return decision(producerId, dataEpoch, firstTimestamp, lastTimestamp);
+  default Optional<Decision> decisionAfter(long markerMs, long producerId, ProducerBatch data) {
+    return decision(producerId, data.epoch(), data.firstMs(), data.lastMs());
+  }
+
+  /** As {@link #decision}, by the order of the producer's batches around the data too. */
+  default Optional<Decision> decisionAmong(
+      List<ProducerBatch> batches, long producerId, ProducerBatch data, AlignmentBudget budget) {
+    return Optional.empty();
   }
 
   /**

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.List;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * A transactional data batch, on all replicas together.
@@ -19,5 +21,16 @@ public record DataRange(
       holders |= data.get(i).mask;
     }
     return holders;
+  }
+
+  /** Some batches of one producer epoch, in order, as an alignment is asked about them. */
+  public static ProducerBatch asOneBatch(short epoch, List<DataRange> data) {
+    DataRange first = data.get(0);
+    DataRange last = data.get(data.size() - 1);
+    return ProducerBatch.alone(
+        epoch,
+        new OffsetRange(first.firstOffset, last.lastOffset),
+        first.lastTimestamp,
+        last.lastTimestamp);
   }
 }

@@ -150,6 +150,11 @@ public final class EventsByProducer implements AutoCloseable {
     return number < 0 ? new OfProducer(0, 0) : new OfProducer(starts[number], starts[number + 1]);
   }
 
+  /** As {@link #of}, for other packages. */
+  public List<ProducerEvent> batchesOf(long producerId) {
+    return of(producerId);
+  }
+
   /**
    * Tells what a replica has of each producer from its last full marker on, producer by producer.
    * Whatever lies before that marker is closed there.

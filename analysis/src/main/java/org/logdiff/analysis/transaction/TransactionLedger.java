@@ -709,13 +709,15 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
             Optional.empty(),
             nextOffset);
       }
-      long first = data.get(0).lastTimestamp();
-      long last = data.get(data.size() - 1).lastTimestamp();
+
       Optional<CoordinatorWord.Decision> decision =
           isSettled(lastOffset, end)
               ? Optional.empty()
               : coordinator
-                  .decisionAfter(markerBeforeMs(epoch, data.get(0)), producerId, epoch, first, last)
+                  .decisionAfter(
+                      markerBeforeMs(epoch, data.get(0)),
+                      producerId,
+                      DataRange.asOneBatch(epoch, data))
                   .filter(said -> !isOverruled(said, lastOffset, end));
       if (decision.isPresent() && decision.get().confidence() != Confidence.INFERRED) {
         return new TransactionPart(

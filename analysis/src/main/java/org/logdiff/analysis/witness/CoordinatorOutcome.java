@@ -32,7 +32,7 @@ public record CoordinatorOutcome(
 
   /** Why the entries speak of the data that was asked for. */
   public enum Basis {
-    /** The only transaction of that epoch that wrote to the partition; no entry can be missing. */
+    /** The only transaction that the epoch and the order of the batches allow. */
     ONLY_TRANSACTION,
     /** Several can be meant, and all of them ended alike; no entry can be missing. */
     ALL_ENDED_ALIKE,

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorOutcome.Basis;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.Match;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
@@ -16,19 +15,14 @@ import org.logdiff.analysis.witness.alignment.TransactionAlignment;
 import org.logdiff.format.TopicPartition;
 
 /**
- * Asks the {@link TransactionAlignment} about data whose neighbours in the log may be compacted
- * away, and states the answer with its entries and its assumptions.
+ * Asks the {@link TransactionAlignment} about some data, and states the answer with its entries and
+ * its assumptions.
  *
- * @param markerBeforeMs the time of a COMMIT of the data's epoch below the data; -1 for none
- * @param firstMs the data's first timestamp; -1 for none
  * @param showsProtocol2 whether the producer's batches show transaction.version=2 at that epoch
  */
 record OutcomeQuery(
     ProducerHistory history,
-    long markerBeforeMs,
-    short epoch,
-    long firstMs,
-    long lastMs,
+    DataInLog asked,
     TopicPartition partition,
     BooleanSupplier showsProtocol2) {
   /** Entries given as proof: those of a few transactions if very many ended alike. */
@@ -48,20 +42,22 @@ record OutcomeQuery(
           + " above every checkpointed high watermark";
 
   Optional<CoordinatorOutcome> answer() {
-    OffsetRange anywhere = new OffsetRange(0, 0);
+    ProducerBatch data = asked.data();
     Match match =
         new TransactionAlignment(
                 history.sequenceIn(partition),
-                List.of(ProducerBatch.alone(epoch, anywhere, firstMs, lastMs)),
-                LeaderChanges.UNKNOWN,
-                history.isEndKnown() && !mayBeOlderThanData() ? Long.MAX_VALUE : -1)
-            .of(anywhere, showsProtocol2);
+                asked.batches(),
+                asked.changes(),
+                history.isEndKnown() && !mayBeOlderThanData() ? data.lastOffset() : -1)
+            .of(data.offsets(), showsProtocol2);
     List<LoggedTransaction> owners = match.owners();
     if (match.isCommit().isPresent()) {
       Basis basis =
           owners.size() > 1
               ? Basis.ALL_ENDED_ALIKE
-              : followsRemoved(owners.get(0)) ? Basis.EPOCH_BUMP : Basis.ONLY_TRANSACTION;
+              : match.isByEpoch() && followsRemoved(owners.get(0))
+                  ? Basis.EPOCH_BUMP
+                  : Basis.ONLY_TRANSACTION;
       return Optional.of(
           outcome(
               match,
@@ -72,15 +68,16 @@ record OutcomeQuery(
     }
     // Under protocol 2, the marker of the data's epoch has ended the epoch before.
     boolean mayUseMarker =
-        markerBeforeMs >= 0
+        asked.markerBeforeMs() >= 0
             && owners.stream()
                 .allMatch(each -> each.protocol() == LoggedTransaction.Protocol.OLDER);
-    return ClockSkew.rank(owners, firstMs, lastMs)
+    return ClockSkew.rank(owners, data.firstMs(), data.lastMs())
         .map(ranking -> likely(match, ranking, "producer and coordinator"))
         .or(
             () ->
                 mayUseMarker
-                    ? ClockSkew.rankAfter(markerBeforeMs, owners, firstMs, lastMs)
+                    ? ClockSkew.rankAfter(
+                            asked.markerBeforeMs(), owners, data.firstMs(), data.lastMs())
                         .map(ranking -> likely(match, ranking, "producer, leader and coordinator"))
                     : Optional.empty());
   }
@@ -91,6 +88,7 @@ record OutcomeQuery(
 
   /** Copies that end together may all have been taken before the partition was. */
   private boolean mayBeOlderThanData() {
+    long lastMs = asked.data().lastMs();
     return lastMs > lastEntry().lastUpdateMs()
         && lastMs > history.currentAsOfMs() - TransactionCoordinatorLog.DELIVERY_MS;
   }
@@ -99,7 +97,9 @@ record OutcomeQuery(
   private boolean followsRemoved(LoggedTransaction owner) {
     List<LoggedTransaction> sequence = history.sequenceIn(partition);
     return !sequence
-        .get(LoggedTransaction.firstWith(sequence, each -> each.highestEpoch() >= epoch))
+        .get(
+            LoggedTransaction.firstWith(
+                sequence, each -> each.highestEpoch() >= asked.data().epoch()))
         .equals(owner);
   }
 
@@ -123,12 +123,15 @@ record OutcomeQuery(
     List<CoordinatorTransaction> of =
         owners.stream().map(each -> history.transactions().get(each.index())).toList();
     List<String> assumptions = new ArrayList<>(because);
+    if (asked.batches().size() > 1) {
+      assumptions.addAll(match.assumptions());
+    }
     if (!match.isByEpoch()) {
       assumptions.add(NO_LATE_BATCH);
     }
     if (history.isEndKnown()
         && lastEntry().producerId() == history.producerId()
-        && lastEntry().producerEpoch() <= epoch) {
+        && lastEntry().producerEpoch() <= asked.data().epoch()) {
       assumptions.add(END_GIVEN);
     }
     if (of.stream()

@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.Internal;
@@ -253,42 +254,24 @@ public final class TransactionCoordinatorLog {
       long lastDataTimestampMs,
       TopicPartition partition,
       BooleanSupplier batchesShowProtocol2) {
-    return outcomeAfter(
-        -1,
+    return outcomeOf(
         producerId,
-        dataEpoch,
-        firstDataTimestampMs,
-        lastDataTimestampMs,
+        DataInLog.alone(-1, dataEpoch, firstDataTimestampMs, lastDataTimestampMs),
         partition,
         batchesShowProtocol2);
   }
 
-  /**
-   * The same for data that follows a COMMIT of its own producer epoch in the partition.
-   *
-   * @param markerMs the timestamp of that marker; -1 if there is none
-   */
+  /** The same for a caller that knows the data's neighbours in the partition. */
   @Internal
-  public Optional<CoordinatorOutcome> outcomeAfter(
-      long markerMs,
+  @SuppressWarnings("exports")
+  public Optional<CoordinatorOutcome> outcomeOf(
       long producerId,
-      short dataEpoch,
-      long firstDataTimestampMs,
-      long lastDataTimestampMs,
+      DataInLog data,
       TopicPartition partition,
       BooleanSupplier batchesShowProtocol2) {
-    ProducerHistory history = history(producerId);
-    return history == null
-        ? Optional.empty()
-        : new OutcomeQuery(
-                history,
-                markerMs,
-                dataEpoch,
-                firstDataTimestampMs,
-                lastDataTimestampMs,
-                partition,
-                batchesShowProtocol2)
-            .answer();
+    return Optional.ofNullable(history(producerId))
+        .flatMap(
+            history -> new OutcomeQuery(history, data, partition, batchesShowProtocol2).answer());
   }
 
   /**

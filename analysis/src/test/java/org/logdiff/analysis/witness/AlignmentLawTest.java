@@ -60,6 +60,24 @@ class AlignmentLawTest {
     assertTrue(proven[0] > 0.8 * skipped[0] && proven[1] > 0.3 * skipped[1], counts);
   }
 
+  @Test
+  void neighboursProveOnlyTrueOutcomesOfMarkersThatCompactionHasRemoved() {
+    int asked = 0;
+    int proven = 0;
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + LIVES / 2; seed++) {
+      for (var each : new BusyProducer(seed).outcomesAmongNeighbours().entrySet()) {
+        asked++;
+        if (each.getValue().isPresent()) {
+          proven++;
+          assertEquals(each.getKey().isCommit(), each.getValue().get().isCommit(), "seed " + seed);
+        }
+      }
+    }
+    String counts = "outcomes of removed markers: %d of %d proven".formatted(proven, asked);
+    System.out.println(counts);
+    assertTrue(proven > 0.3 * asked, counts);
+  }
+
   /**
    * The work is counted in reads of the coordinator's sequence. Equal intervals are the worst case.
    */

@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.leaderless.BatchesAround;
 import org.logdiff.analysis.transaction.leaderless.RecentBatches;
+import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.witness.alignment.Match;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
@@ -36,6 +39,9 @@ final class BusyProducer {
   private int leaderEpoch;
   private long skewMs;
   private int epoch;
+  private List<Written> left;
+  private ProducerHistory history;
+  private boolean isCopiedLast;
 
   /** Whether both logs have everything. */
   final boolean isWhole;
@@ -61,6 +67,7 @@ final class BusyProducer {
     if (random.nextBoolean()) {
       lead();
     }
+    cut();
   }
 
   private int pick(int... choices) {
@@ -111,36 +118,68 @@ final class BusyProducer {
             hasMarker));
   }
 
-  /** Compacts and cuts both logs, and aligns what is left of the producer's last batches. */
-  Map<Written, Match> matches() {
+  /** Compacts and cuts both logs. */
+  private void cut() {
     int start = isWhole || random.nextBoolean() ? 0 : random.nextInt(log.size());
     int cleanedTo = isWhole || random.nextBoolean() ? 0 : random.nextInt(log.size());
     int end = random.nextBoolean() ? log.size() : start + 1 + random.nextInt(log.size() - start);
-    List<Written> left =
+    left =
         log.subList(start, end).stream()
             .filter(each -> each.event().firstOffset() >= cleanedTo || random.nextInt(3) > 0)
             .toList();
-    RecentBatches recent = new RecentBatches((after, before) -> after + 1 < before);
-    left.forEach(each -> recent.add(each.event(), each.leaderEpoch()));
-    List<ProducerBatch> batches = recent.finish();
+
     List<Coordinator.Written> entries = coordinator.written();
     int from = isWhole || random.nextBoolean() ? 0 : random.nextInt(entries.size());
     int to =
         isWhole || random.nextInt(3) > 0
             ? entries.size()
             : from + 1 + random.nextInt(entries.size() - from);
-    ProducerHistory history =
+    history =
         Coordinator.history(
             ID,
             entries.subList(from, to),
             ReadableOffsets.of(List.of(new OffsetRange(from, to - 1))),
             true);
+    isCopiedLast = to == entries.size();
+  }
+
+  /** What the comparison is told of some batches anywhere in the log, whose markers may be gone. */
+  Map<Written, Optional<CoordinatorOutcome>> outcomesAmongNeighbours() {
+    List<ProducerEvent> events = left.stream().map(Written::event).toList();
+    Map<Written, Optional<CoordinatorOutcome>> outcomes = new LinkedHashMap<>();
+    for (int i = 0;
+        isCopiedLast && i + 1 < left.size() && outcomes.size() < 3;
+        i += 1 + random.nextInt(8)) {
+      ProducerEvent event = events.get(i);
+      if (!event.kind().isEnd() && events.get(i + 1).firstOffset() > event.lastOffset() + 1) {
+        OffsetRange offsets = new OffsetRange(event.firstOffset(), event.lastOffset());
+        DataInLog asked =
+            new DataInLog(
+                ProducerBatch.alone(event.producerEpoch(), offsets, -1, -1),
+                -1,
+                BatchesAround.among(
+                    events,
+                    offsets,
+                    (after, before) -> after + 1 < before,
+                    offset -> log.get((int) offset).leaderEpoch()),
+                LeaderChanges.UNKNOWN);
+        outcomes.put(left.get(i), new OutcomeQuery(history, asked, FOO, () -> false).answer());
+      }
+    }
+    return outcomes;
+  }
+
+  /** Aligns what is left of the producer's last batches. */
+  Map<Written, Match> matches() {
+    RecentBatches recent = new RecentBatches((after, before) -> after + 1 < before);
+    left.forEach(each -> recent.add(each.event(), each.leaderEpoch()));
+    List<ProducerBatch> batches = recent.finish();
     TransactionAlignment alignment =
         new TransactionAlignment(
             history.sequenceIn(FOO),
             batches,
             LeaderChanges.UNKNOWN,
-            to == entries.size() ? Long.MAX_VALUE : -1);
+            isCopiedLast ? Long.MAX_VALUE : -1);
     Map<Written, Match> matches = new LinkedHashMap<>();
     for (Written each : left) {
       long offset = each.event().firstOffset();

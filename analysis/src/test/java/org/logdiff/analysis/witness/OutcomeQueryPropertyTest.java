@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.samples.Effort;
 
@@ -207,6 +208,8 @@ class OutcomeQueryPropertyTest {
 
   private static Optional<CoordinatorOutcome> ask(
       ProducerHistory history, short epoch, long firstMs, long lastMs, TopicPartition partition) {
-    return new OutcomeQuery(history, -1, epoch, firstMs, lastMs, partition, () -> false).answer();
+    return new OutcomeQuery(
+            history, DataInLog.alone(-1, epoch, firstMs, lastMs), partition, () -> false)
+        .answer();
   }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorOutcome.Basis;
+import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.format.TopicPartition;
 
 class OutcomeQueryTest {
@@ -23,10 +24,11 @@ class OutcomeQueryTest {
       ProducerHistory history, int dataEpoch, long firstMs, long lastMs) {
     return new OutcomeQuery(
             history,
-            -1,
-            (short) dataEpoch,
-            firstMs < 0 ? -1 : T0 + firstMs,
-            lastMs < 0 ? -1 : T0 + lastMs,
+            DataInLog.alone(
+                -1,
+                (short) dataEpoch,
+                firstMs < 0 ? -1 : T0 + firstMs,
+                lastMs < 0 ? -1 : T0 + lastMs),
             FOO,
             () -> false)
         .answer();
@@ -181,7 +183,8 @@ class OutcomeQueryTest {
     assertOutcome(
         false,
         Basis.EPOCH_BUMP,
-        new OutcomeQuery(last(coordinator), -1, (short) 0, -1, -1, FOO, () -> true).answer());
+        new OutcomeQuery(last(coordinator), DataInLog.alone(-1, (short) 0, -1, -1), FOO, () -> true)
+            .answer());
     coordinator.after(5).begin("foo-0");
     assertOutcome(false, Basis.EPOCH_BUMP, ask(without(coordinator, List.of(0, 1, 2), true), 0));
   }
@@ -391,7 +394,8 @@ class OutcomeQueryTest {
 
   private static Optional<CoordinatorOutcome> askAfter(
       ProducerHistory history, long markerMs, long dataMs) {
-    return new OutcomeQuery(history, markerMs, (short) 0, dataMs, dataMs, FOO, () -> false)
+    return new OutcomeQuery(
+            history, DataInLog.alone(markerMs, (short) 0, dataMs, dataMs), FOO, () -> false)
         .answer();
   }
 }

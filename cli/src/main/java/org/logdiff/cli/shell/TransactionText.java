@@ -233,7 +233,7 @@ final class TransactionText {
     // The comparison has more evidence, so nothing is concluded that its finding does not cite.
     Optional<CoordinatorOutcome> outcome =
         outcome(log)
-            .filter(any -> affected.isEmpty())
+            .filter(found -> affected.isEmpty() && found.basis() != CoordinatorOutcome.Basis.TIMES)
             .filter(
                 found -> findings.isEmpty() || found.entries().stream().anyMatch(this::isCited));
     Optional<CoordinatorTransaction> ended = endedWithMarker(log);
@@ -241,12 +241,8 @@ final class TransactionText {
     String lead;
     if (outcome.isPresent()) {
       entries = outcome.get().entries();
-      lead =
-          Phrases.capital(outcome.get().statement())
-              + (outcome.get().basis() == CoordinatorOutcome.Basis.TIMES
-                  ? ", matched by timestamps"
-                  : "")
-              + ".";
+      lead = Phrases.capital(outcome.get().statement()) + ".";
+
     } else if (!entries.isEmpty()) {
       lead =
           "The finding cites these entries of transactional id "

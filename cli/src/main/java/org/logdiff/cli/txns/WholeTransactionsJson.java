@@ -36,6 +36,7 @@ public record WholeTransactionsJson(
       String outcome,
       Long endedMs,
       String joinedBy,
+      boolean confirmedByOrder,
       boolean holdsInPart,
       AbortJson.CauseJson abortCause,
       List<PartJson> parts) {
@@ -46,6 +47,7 @@ public record WholeTransactionsJson(
           Names.of(whole.outcome()),
           whole.endedMs(),
           whole.isByEpoch() ? "epoch" : "clocks",
+          whole.isByOrder(),
           whole.holdsInPart(),
           fates
               .causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())

@@ -78,13 +78,17 @@ public record WholeTransactionsRenderer(
                     skipped + report.notListed(), "earlier transaction", "earlier transactions")
                 + ". --limit N lists more.");
       }
-      if (!report.transactions().stream().allMatch(WholeTransaction::isByEpoch)) {
+      if (report.transactions().stream().anyMatch(WholeTransactionsRenderer::isByTimestamps)) {
         page.paragraph(
             0,
-            "Parts are matched by timestamp where the logs do not show that this producer raises its epoch with each transaction, as clients before Kafka 4.0 do not. That misleads if the application sets its own timestamps.");
+            "Parts are matched by timestamp where neither the producer epoch nor __transaction_state shows which belong together. If the clocks differ, a part can be listed under another transaction with the same outcome.");
       }
     }
     new NotExaminedSection(page).render(report.notExamined(), detail);
+  }
+
+  private static boolean isByTimestamps(WholeTransaction transaction) {
+    return !transaction.isByEpoch() && !transaction.isByOrder() && transaction.endedMs() != null;
   }
 
   private static boolean standsOut(WholeTransaction transaction, WholeTransactionsReport report) {
@@ -144,7 +148,7 @@ public record WholeTransactionsRenderer(
                         + causeOf(transaction, fates)
                             .map(cause -> " " + OutlookWords.cause(cause))
                             .orElse(""),
-                transaction.isByEpoch() ? "" : " (matched by timestamp)"));
+                isByTimestamps(transaction) ? " (matched by timestamp)" : ""));
     if (transaction.holdsInPart()) {
       page.item(2, "Not atomic: ", inPart(transaction));
       if (transaction.parts().stream()

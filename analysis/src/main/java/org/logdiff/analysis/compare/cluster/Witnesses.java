@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.brokerlog.LogLine;
@@ -57,6 +58,10 @@ import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.witness.alignment.DataInLog;
+import org.logdiff.analysis.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -237,7 +242,12 @@ public final class Witnesses {
    * the first question, which a healthy partition without open transactions never asks.
    */
   public CoordinatorWord coordinatorOf(TopicPartition partition, ProducerProtocols protocols) {
-    return new CoordinatorOfPartition(new LogOfTask(), partition, protocols, coordinators);
+    return new CoordinatorOfPartition(
+        new LogOfTask(),
+        partition,
+        protocols,
+        coordinators,
+        () -> LeaderHistory.of(metadata(), partition, List.of()));
   }
 
   private final class LogOfTask {
@@ -343,7 +353,8 @@ public final class Witnesses {
       LogOfTask log,
       TopicPartition partition,
       ProducerProtocols protocols,
-      Coordinators coordinators)
+      Coordinators coordinators,
+      Supplier<LeaderChanges> changes)
       implements CoordinatorWord {
     @Override
     public Optional<String> transactionalId(long producerId) {
@@ -369,21 +380,29 @@ public final class Witnesses {
     @Override
     public Optional<Decision> decision(
         long producerId, short dataEpoch, long firstMs, long lastMs) {
-      return decisionAfter(-1, producerId, dataEpoch, firstMs, lastMs);
+      return ask(producerId, DataInLog.alone(-1, dataEpoch, firstMs, lastMs));
     }
 
     @Override
-    public Optional<Decision> decisionAfter(
-        long markerMs, long producerId, short dataEpoch, long firstMs, long lastMs) {
+    public Optional<Decision> decisionAfter(long markerMs, long producerId, ProducerBatch data) {
+      return ask(
+          producerId, DataInLog.alone(markerMs, data.epoch(), data.firstMs(), data.lastMs()));
+    }
+
+    @Override
+    public Optional<Decision> decisionAmong(
+        List<ProducerBatch> batches, long producerId, ProducerBatch data, AlignmentBudget budget) {
+      budget.spend(batches, log.get().sequenceOf(producerId, partition));
+      return ask(producerId, new DataInLog(data, -1, batches, changes.get()));
+    }
+
+    private Optional<Decision> ask(long producerId, DataInLog asked) {
       return log.get()
-          .outcomeAfter(
-              markerMs,
+          .outcomeOf(
               producerId,
-              dataEpoch,
-              firstMs,
-              lastMs,
+              asked,
               partition,
-              () -> protocols.speaksProtocol2(producerId, dataEpoch))
+              () -> protocols.speaksProtocol2(producerId, asked.data().epoch()))
           .map(Witnesses::decision);
     }
 

@@ -70,9 +70,9 @@ public final class OutcomeDecisions {
 
     /**
      * Whether the coordinator's log or a sibling has this outcome, matched by timestamps, and the
-     * keys speak for it too. That decides the kind of a lost marker, but clears no other replica.
+     * keys speak for it too. A finding cites that, although it proves nothing.
      */
-    public boolean isConfirmed() {
+    public boolean agreesWithTimestamps() {
       return isSettled()
           && part.decision().filter(logged -> logged.isCommit() == isCommit).isPresent()
           && (isCommit
@@ -202,10 +202,6 @@ public final class OutcomeDecisions {
   /** Whether an outcome takes a lost marker that the outages rule out. */
   public boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
     return evidence.isAgainstIsr(part, isCommit);
-  }
-
-  public boolean isConfirmed(TransactionPart part) {
-    return of(part).filter(Decision::isConfirmed).isPresent();
   }
 
   public List<Decision> all() {

@@ -49,6 +49,7 @@ import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.VanishedTransaction;
 import org.logdiff.analysis.transaction.VanishedTransactions;
+import org.logdiff.analysis.transaction.leaderless.BatchesAround;
 import org.logdiff.analysis.transaction.leaderless.ComparedInterruptions;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.format.Bytes;
@@ -223,22 +224,15 @@ public final class EvidenceScan implements AutoCloseable {
         survey.hasTransactions()
             ? request.coordinator().apply(new ProducerProtocols(survey.events))
             : CoordinatorWord.SILENT;
-    word = new SecondOpinion(coordinator, request.siblings());
+    ComparedInterruptions compared =
+        new ComparedInterruptions(
+            replicas, ranges, survey.byProducer, survey.firstBatchOffset, survey.nobody);
+    word = new SecondOpinion(coordinator, request.siblings(), new BatchesAround(compared));
     if (survey.hasTransactions()
         || replicas.stream()
             .anyMatch(
                 each -> InheritedTransactions.of(each.untilNextStart()).oldest().isPresent())) {
-      lostOnAll =
-          request
-              .lostOnAll()
-              .among(
-                  new ComparedInterruptions(
-                          replicas,
-                          ranges,
-                          survey.byProducer,
-                          survey.firstBatchOffset,
-                          survey.nobody)
-                      ::find);
+      lostOnAll = request.lostOnAll().among(compared::find);
     }
     long[] stable = readTransactions();
     PartitionContext context =

@@ -1,19 +1,30 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.DataRange;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.leaderless.BatchesAround;
+import org.logdiff.analysis.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
- * The coordinator's word, and that of a transaction's other partitions where the first proves
- * nothing.
+ * The coordinator's word. Where that proves nothing by the producer epoch alone, the order of the
+ * producer's batches is asked, and then the transaction's other partitions.
  */
 public final class SecondOpinion implements CoordinatorWord {
   /** Of one partition: each reads segments of the others. */
@@ -23,8 +34,13 @@ public final class SecondOpinion implements CoordinatorWord {
   private final CoordinatorWord siblings;
   private final Map<List<Long>, CoordinatorWord.Decision> answers = new HashMap<>();
   private int questions;
+  private final BatchesAround neighbours;
+  private final AlignmentBudget budget = new AlignmentBudget();
+  private final Set<OffsetRange> aligned = new HashSet<>();
+  private final Map<OffsetRange, Decision> provenByOrder = new HashMap<>();
 
-  SecondOpinion(CoordinatorWord coordinator, CoordinatorWord siblings) {
+  SecondOpinion(CoordinatorWord coordinator, CoordinatorWord siblings, BatchesAround neighbours) {
+    this.neighbours = neighbours;
     this.coordinator = coordinator;
     this.siblings = siblings;
   }
@@ -33,15 +49,18 @@ public final class SecondOpinion implements CoordinatorWord {
    * Asks about parts whose outcome is not proven; by one thread. Tells whether that brought
    * anything new.
    */
-  boolean askAbout(List<TransactionPart> parts) {
-    int known = answers.size();
+  boolean askAbout(List<TransactionPart> parts) throws IOException {
+    int known = answers.size() + provenByOrder.size();
     List<TransactionPart> open =
         parts.stream()
             .filter(
                 part ->
                     part.outcome() == Outcomes.Outcome.UNPROVEN
                         || part.outcome() == Outcomes.Outcome.OPEN)
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    align(open);
+    open.removeIf(
+        part -> provenByOrder.containsKey(new OffsetRange(part.firstOffset(), part.lastOffset())));
     prepare(LazyList.map(open, TransactionPart::question));
     for (int i = 0; i < open.size() && questions < MOST_QUESTIONS; i++) {
       TransactionPart part = open.get(i);
@@ -51,7 +70,26 @@ public final class SecondOpinion implements CoordinatorWord {
           part.data().get(0).lastTimestamp(),
           part.question().lastMs());
     }
-    return answers.size() > known;
+    return answers.size() + provenByOrder.size() > known;
+  }
+
+  /** An outage leaves a long way to the producer's next batch, so those parts come first. */
+  private void align(List<TransactionPart> parts) throws IOException {
+    for (TransactionPart part :
+        parts.stream()
+            .sorted(Comparator.comparingLong(each -> each.lastOffset() - each.nextOffset()))
+            .toList()) {
+      ProducerBatch data = DataRange.asOneBatch(part.producerEpoch(), part.data());
+      if (!budget.isSpent()
+          && coordinator.transactionalId(part.producerId()).isPresent()
+          && aligned.add(data.offsets())) {
+        neighbours
+            .of(part.producerId(), data.offsets())
+            .flatMap(batches -> coordinator.decisionAmong(batches, part.producerId(), data, budget))
+            .filter(SecondOpinion::isProof)
+            .ifPresent(proof -> provenByOrder.put(data.offsets(), proof));
+      }
+    }
   }
 
   @Override
@@ -82,17 +120,21 @@ public final class SecondOpinion implements CoordinatorWord {
   /** Reads no sibling. */
   @Override
   public Optional<Decision> decision(long producerId, short epoch, long firstMs, long lastMs) {
-    return decisionAfter(-1, producerId, epoch, firstMs, lastMs);
+    return ofSiblings(producerId, epoch, lastMs)
+        .or(() -> coordinator.decision(producerId, epoch, firstMs, lastMs));
   }
 
   @Override
-  public Optional<Decision> decisionAfter(
-      long markerMs, long producerId, short epoch, long firstMs, long lastMs) {
-    CoordinatorWord.Decision second =
-        answers.isEmpty() ? null : answers.get(List.of(producerId, (long) epoch, lastMs));
-    return second == null
-        ? coordinator.decisionAfter(markerMs, producerId, epoch, firstMs, lastMs)
-        : Optional.of(second);
+  public Optional<Decision> decisionAfter(long markerMs, long producerId, ProducerBatch data) {
+    return Optional.ofNullable(provenByOrder.get(data.offsets()))
+        .or(() -> ofSiblings(producerId, data.epoch(), data.lastMs()))
+        .or(() -> coordinator.decisionAfter(markerMs, producerId, data));
+  }
+
+  private Optional<Decision> ofSiblings(long producerId, short epoch, long lastMs) {
+    return answers.isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(answers.get(List.of(producerId, (long) epoch, lastMs)));
   }
 
   private static boolean isProof(CoordinatorWord.Decision decision) {

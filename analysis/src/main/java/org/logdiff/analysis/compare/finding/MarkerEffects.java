@@ -214,9 +214,6 @@ final class MarkerEffects {
   }
 
   private boolean isInDoubt(TransactionPart part) {
-    return decisions
-        .of(part)
-        .filter(each -> !each.isProvenByOlderRecord() && !each.isConfirmed())
-        .isPresent();
+    return decisions.of(part).filter(each -> !each.isProvenByOlderRecord()).isPresent();
   }
 }

@@ -322,14 +322,7 @@ public final class MarkerFindings {
                 FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
                 List.of("the marker lay past " + replica.name() + "'s log end")));
       }
-      List<Reading> otherwise = kinds.tombstoneReadings(part, r, !isCommit);
-      if (!decisions.isConfirmed(part)
-          || otherwise.stream()
-              .anyMatch(each -> each.replica() != null && !each.replica().equals(replica.name()))) {
-        readings.addAll(otherwise);
-      } else if (readings.size() == 1) {
-        readings.clear(); // a cause without an alternative is the finding itself
-      }
+      readings.addAll(kinds.tombstoneReadings(part, r, !isCommit));
     }
     return new FindingBuilder(
             kind,

@@ -159,7 +159,7 @@ final class MarkerKinds {
 
   private static boolean isByCoordinator(OutcomeDecisions.Decision decision) {
     return decision.isByCoordinator()
-        || (decision.isConfirmed() && !decision.isProvenByOlderRecord());
+        || (decision.agreesWithTimestamps() && !decision.isProvenByOlderRecord());
   }
 
   /** What a finding of a kind calls the end that is missing. */
@@ -225,7 +225,6 @@ final class MarkerKinds {
       return List.copyOf(readings);
     }
     if (kind.confidence() != Confidence.INFERRED
-        || decisions.isConfirmed(loss.part())
         || kind.kind() == FindingKind.MARKER_GONE_BEFORE_CATCH_UP) {
       return List.of();
     }

@@ -54,27 +54,15 @@ public record ComparedInterruptions(
 
   private List<InterruptedData> scan(BiConsumer<InterruptionScan, Consumer<ProducerEvent>> batches)
       throws IOException {
-    Replica longest =
-        replicas.get(
-            IntStream.range(0, replicas.size())
-                .boxed()
-                .max(
-                    Comparator.comparingLong((Integer r) -> ranges.get(r).end())
-                        .thenComparingInt(r -> replicas.get(r).leaderEpochs().latest().orElse(-1)))
-                .orElseThrow());
-    long start =
-        Math.max(
-            firstBatchOffset, ranges.stream().mapToLong(ReplicaRange::start).min().orElseThrow());
+    Replica longest = longest();
     InterruptionScan scan =
         new InterruptionScan(
             longest.logStartOffset(),
-            (after, before) ->
-                after + 1 < before
-                    && (after + 1 < start || nobody.intersects(after + 1, before - 1)),
+            gaps(),
             (after, before) ->
                 ranges.stream()
                     .allMatch(range -> !range.covers(before - 1) || range.mayHide(after, before)));
-    leaderEpochStarts(longest, start).forEach((epoch, offset) -> scan.leaderEpoch(offset, epoch));
+    leaderEpochStarts().forEach((epoch, offset) -> scan.leaderEpoch(offset, epoch));
     batches.accept(
         scan,
         event -> {
@@ -83,6 +71,28 @@ public record ComparedInterruptions(
           }
         });
     return scan.finish(longest);
+  }
+
+  private Replica longest() {
+    return replicas.get(
+        IntStream.range(0, replicas.size())
+            .boxed()
+            .max(
+                Comparator.comparingLong((Integer r) -> ranges.get(r).end())
+                    .thenComparingInt(r -> replicas.get(r).leaderEpochs().latest().orElse(-1)))
+            .orElseThrow());
+  }
+
+  private long startOffset() {
+    return Math.max(
+        firstBatchOffset, ranges.stream().mapToLong(ReplicaRange::start).min().orElseThrow());
+  }
+
+  /** The offsets that may have had a marker which no replica has. */
+  InterruptionScan.Offsets gaps() {
+    long start = startOffset();
+    return (after, before) ->
+        after + 1 < before && (after + 1 < start || nobody.intersects(after + 1, before - 1));
   }
 
   private static boolean isInSharedLog(ProducerEvent event, List<ReplicaRange> ranges) {
@@ -97,8 +107,8 @@ public record ComparedInterruptions(
   /**
    * A replica that has fetched a compacted log lacks some epochs, and has others begin too late.
    */
-  private SortedMap<Integer, Long> leaderEpochStarts(Replica longest, long firstOffset)
-      throws IOException {
+  SortedMap<Integer, Long> leaderEpochStarts() throws IOException {
+    Replica longest = longest();
     if (longest.leaderEpochs().entries().isEmpty()) {
       return bisectLeaderEpochs(longest, longest.logStartOffset(), longest.logEndOffset());
     }
@@ -111,7 +121,7 @@ public record ComparedInterruptions(
       }
     }
     // DeleteRecords cuts the checkpoint, and leaves the batches in their segment.
-    bisectLeaderEpochs(longest, firstOffset, starts.get(starts.firstKey()))
+    bisectLeaderEpochs(longest, startOffset(), starts.get(starts.firstKey()))
         .headMap(starts.firstKey() + 1)
         .forEach((epoch, offset) -> starts.merge(epoch, offset, Math::min));
     // No epoch begins above a later one.

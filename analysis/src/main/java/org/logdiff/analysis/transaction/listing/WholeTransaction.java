@@ -9,7 +9,9 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param outcome by its own markers, or else by the comparison of the replicas; OPEN if neither
  *     shows one
  * @param endedMs timestamp of the first of its markers; null without one
- * @param isByEpoch whether protocol 2 proves that the parts belong together; else clocks say so
+ * @param isByEpoch whether protocol 2 proves that the parts belong together
+ * @param isByOrder whether the order of the coordinator's log proves that; if neither does, only
+ *     timestamps say so
  */
 public record WholeTransaction(
     long producerId,
@@ -17,9 +19,20 @@ public record WholeTransaction(
     Outcome outcome,
     Long endedMs,
     boolean isByEpoch,
-    List<Part> parts) {
+    List<Part> parts,
+    boolean isByOrder) {
   public WholeTransaction {
     parts = List.copyOf(parts);
+  }
+
+  public WholeTransaction(
+      long producerId,
+      int producerEpoch,
+      Outcome outcome,
+      Long endedMs,
+      boolean isByEpoch,
+      List<Part> parts) {
+    this(producerId, producerEpoch, outcome, endedMs, isByEpoch, parts, false);
   }
 
   /**

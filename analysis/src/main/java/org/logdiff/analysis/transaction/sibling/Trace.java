@@ -16,11 +16,22 @@ import org.logdiff.format.TopicPartition;
 public record Trace(
     TopicPartition partition, String broker, Data data, Marker marker, boolean isAdjacent) {
   /** Its timestamps are the producer's. */
-  public record Data(short epoch, OffsetRange offsets, long firstMs, long lastMs) {}
+  public record Data(
+      short epoch,
+      OffsetRange offsets,
+      long firstMs,
+      long lastMs,
+      Place place,
+      int lastLeaderEpoch) {}
+
+  /**
+   * @param followsGap whether markers may have been removed since the producer's batch before
+   */
+  public record Place(int leaderEpoch, int coordinatorEpoch, boolean followsGap) {}
 
   /** Its timestamp is a broker's. */
   public record Marker(
-      boolean isCommit, short epoch, long offset, long timestampMs, Exhibit exhibit) {
+      boolean isCommit, short epoch, long offset, long timestampMs, Exhibit exhibit, Place place) {
     public String kind() {
       return isCommit ? "COMMIT" : "ABORT";
     }

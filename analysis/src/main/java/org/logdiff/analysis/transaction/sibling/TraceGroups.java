@@ -2,31 +2,40 @@ package org.logdiff.analysis.transaction.sibling;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
 
 /**
- * Puts the traces of one producer together: by epoch under protocol 2, else by the times of the
- * markers.
+ * Puts the traces of one producer together: by epoch under protocol 2, else as {@link SharedEpoch}
+ * does.
  */
 final class TraceGroups {
   private final long producerId;
   private final List<LostMarker> lost;
 
-  TraceGroups(long producerId, List<LostMarker> lost) {
+  private final Function<TopicPartition, List<LoggedTransaction>> sequences;
+
+  /** Null until an epoch has several transactions. */
+  private TraceOwners owners;
+
+  TraceGroups(
+      long producerId,
+      List<LostMarker> lost,
+      Function<TopicPartition, List<LoggedTransaction>> sequences) {
+    this.sequences = sequences;
     this.producerId = producerId;
     this.lost = lost.stream().filter(each -> each.mayBeOf(producerId)).toList();
   }
@@ -76,99 +85,29 @@ final class TraceGroups {
                         .min(Comparator.comparingLong(Trace.Marker::timestampMs))
                         .orElse(null),
                     true,
+                    false,
                     alike));
           } else {
-            byClocks(alike)
-                .forEach(group -> all.add(whole(epoch, group.marker, false, group.traces)));
+            owners = owners == null ? new TraceOwners(traces, sequences) : owners;
+            SharedEpoch shared = new SharedEpoch(alike, owners, this::lostMarkerOf);
+            shared
+                .groups()
+                .forEach(
+                    group ->
+                        all.add(
+                            whole(
+                                epoch,
+                                group.marker(),
+                                false,
+                                shared.isByOrder(group),
+                                group.traces())));
           }
         });
     return all;
   }
 
-  /**
-   * @param offsets of its markers
-   */
-  private record Group(Trace.Marker marker, Map<TopicPartition, Long> offsets, List<Trace> traces) {
-    Group(Trace.Marker marker) {
-      this(marker, new HashMap<>(), new ArrayList<>());
-    }
-
-    /** Without a marker, the time of its first data. */
-    long endMs() {
-      return marker != null ? marker.timestampMs() : traces.get(0).data().lastMs();
-    }
-
-    boolean mayEndWith(LostMarker loss, Trace trace) {
-      Long offset = offsets.get(trace.partition());
-      // Timestamps must not choose an outcome that the alignment has left open.
-      return loss.isCommit()
-              .map(isCommit -> isCommit == marker.isCommit())
-              .orElse(!loss.isOnAllReplicas())
-          && (offset == null || (loss.offsets() != null && loss.offsets().contains(offset)));
-    }
-
-    boolean takes(Trace trace) {
-      Long offset = offsets.get(trace.partition());
-      return offset != null
-          ? offset == trace.marker().offset()
-          : marker.isCommit() == trace.marker().isCommit()
-              && (!trace.isAdjacent() || trace.data().firstMs() <= marker.timestampMs());
-    }
-  }
-
-  private List<Group> byClocks(List<Trace> traces) {
-    List<Group> groups = new ArrayList<>();
-    NavigableMap<Long, Group> byEnd = new TreeMap<>();
-    Group open = new Group(null);
-    Map<LostMarker, Group> withoutMarker = new LinkedHashMap<>();
-    // Adjacent ones first: they tell whether a marker begins a new group.
-    for (Trace trace :
-        traces.stream()
-            .sorted(
-                Comparator.<Trace>comparingLong(
-                        each ->
-                            each.marker() == null ? Long.MAX_VALUE : each.marker().timestampMs())
-                    .thenComparing(each -> !each.isAdjacent()))
-            .toList()) {
-      Group group = open;
-      if (trace.marker() != null) {
-        if (groups.isEmpty() || !groups.get(groups.size() - 1).takes(trace)) {
-          groups.add(new Group(trace.marker()));
-        }
-        group = groups.get(groups.size() - 1);
-        group.offsets.put(trace.partition(), trace.marker().offset());
-        byEnd.putIfAbsent(group.marker.timestampMs(), group);
-      }
-      Optional<Group> missed = missedEnd(trace, byEnd);
-      Optional<LostMarker> loss = lostMarkerOf(trace);
-      if (loss.isPresent() && missed.filter(each -> each.mayEndWith(loss.get(), trace)).isEmpty()) {
-        missed = Optional.of(withoutMarker.computeIfAbsent(loss.get(), any -> new Group(null)));
-      }
-      missed.orElse(group).traces.add(trace);
-    }
-    groups.addAll(withoutMarker.values());
-    groups.sort(Comparator.comparingLong(Group::endMs));
-    groups.add(open);
-    groups.removeIf(group -> group.traces.isEmpty());
-    return groups;
-  }
-
-  /**
-   * Data with a gap behind it belongs to the first end after its time, which its replica may lack.
-   */
-  private static Optional<Group> missedEnd(Trace trace, NavigableMap<Long, Group> byEnd) {
-    return Optional.ofNullable(trace.isAdjacent() ? null : trace.data())
-        .map(data -> byEnd.ceilingEntry(data.lastMs()))
-        .filter(end -> end.getKey() - trace.data().lastMs() <= Siblings.LONGEST_TRANSACTION_MS)
-        .map(Map.Entry::getValue)
-        .filter(
-            group ->
-                group.offsets.getOrDefault(trace.partition(), Long.MAX_VALUE)
-                    > trace.data().offsets().last());
-  }
-
   private WholeTransaction whole(
-      int epoch, Trace.Marker marker, boolean isByEpoch, List<Trace> traces) {
+      int epoch, Trace.Marker marker, boolean isByEpoch, boolean isByOrder, List<Trace> traces) {
     Map<List<Object>, List<Trace>> byReplica =
         traces.stream()
             .sorted(Comparator.comparing(Trace::partition).thenComparing(Trace::broker))
@@ -183,7 +122,8 @@ final class TraceGroups {
         marker != null ? outcome(marker) : outcomeByComparison(traces),
         marker == null ? null : marker.timestampMs(),
         isByEpoch,
-        byReplica.values().stream().map(TraceGroups::part).toList());
+        byReplica.values().stream().map(TraceGroups::part).toList(),
+        isByOrder);
   }
 
   private static WholeTransaction.Part part(List<Trace> traces) {

@@ -16,7 +16,7 @@ import org.logdiff.format.layout.SegmentFiles;
 final class TraceReader {
   private final EvidenceView view;
   private final SegmentCursor cursor;
-  private long nextOffset = -1;
+  private long nextOffset;
   private long gaps;
   private boolean isWhole = true;
 

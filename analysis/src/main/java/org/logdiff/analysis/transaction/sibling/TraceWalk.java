@@ -20,7 +20,7 @@ final class TraceWalk {
   private final Consumer<Trace> sink;
   private final List<Trace.Data> open = new ArrayList<>();
   private long gapsSeen;
-  private boolean isAdjacent;
+  private boolean isAdjacent = true;
 
   TraceWalk(TopicPartition partition, String broker, Consumer<Trace> sink) {
 
@@ -61,7 +61,9 @@ final class TraceWalk {
                   batch.position(),
                   batch.length(),
                   batch.baseOffset(),
-                  "the " + kind + " in " + Shown.partition(partition))));
+                  "the " + kind + " in " + Shown.partition(partition)),
+              placeOf(batch)));
+      isAdjacent = true;
     } else {
       isAdjacent = false;
     }
@@ -77,8 +79,17 @@ final class TraceWalk {
             new OffsetRange(
                 goesOn ? before.offsets().first() : batch.baseOffset(), batch.lastOffset()),
             goesOn ? before.firstMs() : batch.maxTimestamp(),
-            batch.maxTimestamp()));
+            batch.maxTimestamp(),
+            goesOn ? before.place() : placeOf(batch),
+            batch.partitionLeaderEpoch()));
     isAdjacent = true;
+  }
+
+  private Trace.Place placeOf(SegmentCursor batch) {
+    return new Trace.Place(
+        batch.partitionLeaderEpoch(),
+        ProducerEvents.eventOf(batch, 1).coordinatorEpoch(),
+        !isAdjacent);
   }
 
   private void end(Trace.Marker marker) {

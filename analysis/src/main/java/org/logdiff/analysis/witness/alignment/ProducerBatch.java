@@ -37,6 +37,10 @@ public record ProducerBatch(
         Type.DATA, epoch, offsets.first(), offsets.last(), firstMs, lastMs, -1, -1, true, false);
   }
 
+  public OffsetRange offsets() {
+    return new OffsetRange(firstOffset, lastOffset);
+  }
+
   public boolean isData() {
     return type == Type.DATA;
   }

@@ -100,6 +100,29 @@ public final class TransactionAlignment {
     return Match.ofAll(parts);
   }
 
+  /** The logged transaction to which all alignments give the batch at an index. */
+  public Optional<LoggedTransaction> onlyOwnerOf(int index) {
+    if (batches.get(index).isData()) {
+      Match match = byOrder(index);
+      return match.owners().stream()
+          .findFirst()
+          .filter(any -> match.owners().size() == 1 && match.isLogged() && !match.mayBeLate());
+    }
+    if (!isAligned() || states.before(index).cardinality() != 1) {
+      return Optional.empty();
+    }
+    int next = states.before(index).nextSetBit(0);
+    boolean mayBeUnlogged =
+        rules.mayBelongTo(index, next)
+            && !rules.sequence.get(next).hasEntries()
+            && (!rules.followsData(index)
+                || rules.mayLackMarkersBefore(index)
+                || states.inside(index - 1).get(next));
+    return rules.mayBelongTo(index, next - 1) && !mayBeUnlogged
+        ? Optional.of(rules.sequence.get(next - 1)).filter(LoggedTransaction::hasEntries)
+        : Optional.empty();
+  }
+
   /**
    * Under transaction.version=2, all alignments give an epoch's data to that epoch's transaction.
    */

@@ -52,7 +52,9 @@ class SiblingVerdictTest {
                 Short.parseShort(words.get(0)),
                 new OffsetRange(0, 0),
                 Long.parseLong(words.get(1)),
-                Long.parseLong(words.get(1)));
+                Long.parseLong(words.get(1)),
+                null,
+                0);
     return new Trace(
         new TopicPartition("bar", 0),
         "kafka1",
@@ -62,6 +64,7 @@ class SiblingVerdictTest {
             Short.parseShort(words.get(3)),
             1,
             Long.parseLong(words.get(4)),
+            null,
             null),
         data != null);
   }

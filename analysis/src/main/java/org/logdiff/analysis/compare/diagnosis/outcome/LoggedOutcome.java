@@ -26,14 +26,16 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * outage.
  *
  * <pre>
- * history: brokers 4 | p1: protocol 1 | k3=v1 | p1: begin | p1: k0=v4 | away 2 | away 3
+ * history: brokers 4 | p1: protocol 1 | p1: begin a=1 abort | p1: begin b=1 commit | b=2
+ * history: f=1 | clean | g=1 | clean
+ * history: k3=v1 | p1: begin | p1: k0=v4 | away 2 | away 3
  * history: p1: commit-skipped | back 3 | kill 1 | k3=- | p1: begin | p1: k5=v13 | p1: abort
  * history: clean | back 1
  *
- * offset   0      1      2      3      4
- * kafka1   k3=v1  k0=v4  .      .      ABORT
- * kafka2   k3=v1  k0=v4
- * kafka3   .      .      .      .      ABORT
+ * offset   0      1      2      3      4      5      6      7      8      9      10     11
+ * kafka1   .      .      .      COMMIT b=2    f=1    g=1    k3=v1  k0=v4  .      .      ABORT
+ * kafka2   .      .      .      COMMIT b=2    f=1    g=1    k3=v1  k0=v4
+ * kafka3   .      .      .      .      b=2    f=1    g=1    .      .      .      .      ABORT
  *
  * finding: lost-commit-marker on kafka1
  *   cause: lost-commit-marker (away)

@@ -1,0 +1,21 @@
+package org.logdiff.analysis.witness.alignment;
+
+import java.util.List;
+
+/**
+ * Keeps the work of many alignments bounded. Each alignment may read the coordinator's whole
+ * sequence for each of its batches, and a log can raise a question about every transaction. For one
+ * thread.
+ */
+public final class AlignmentBudget {
+  /** A few seconds at worst, and several alignments with the longest sequence that is kept. */
+  private long pairsLeft = 100_000_000;
+
+  public boolean isSpent() {
+    return pairsLeft <= 0;
+  }
+
+  public void spend(List<ProducerBatch> batches, List<LoggedTransaction> sequence) {
+    pairsLeft -= (long) batches.size() * (batches.size() + sequence.size());
+  }
+}
