@@ -13,7 +13,7 @@ import org.logdiff.analysis.report.FindingKind;
 /** The type of a marker that one replica has missed, where transactions share a producer epoch. */
 class MissedMarkerCertaintyTest {
   private static final String LOST_ABORT =
-      "p1: begin k=2 | kill 2 | p1: abort | p1: begin a=1 commit | f=1 | clean | back 2";
+      "p1: begin k=2 | kill 2 | e=1 | clean | p1: abort | p1: begin a=1 commit | f=1 | clean | back 2";
 
   @Test
   void theOrderOfTheBatchesProvesTheType() {
@@ -42,7 +42,9 @@ class MissedMarkerCertaintyTest {
             .findings();
     assertEquals(
         List.of(FindingKind.LOST_ABORT_MARKER), findings.stream().map(Finding::kind).toList());
-    assertTrue(findings.get(0).reasoning().toString().contains("coordinator's log says ABORT"));
+    assertTrue(
+        findings.get(0).reasoning().toString().contains("coordinator's log says ABORT"),
+        findings::toString);
     return AffectedTransaction.of(findings.get(0)).stream()
         .findFirst()
         .orElseThrow()
