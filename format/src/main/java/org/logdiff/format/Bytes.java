@@ -37,7 +37,7 @@ public final class Bytes {
 
   /** A copy; the caller may change it. */
   public byte[] toArray() {
-    return array.clone();
+    return Arrays.copyOf(array, array.length); // clone() is a call into the JVM in a short run
   }
 
   @Override

@@ -12,6 +12,7 @@ import org.logdiff.format.Bytes;
  * even if a stuck LSO hides it from consumers. Replicas are numbered as in the report.
  *
  * @param keys by the lowest offset of their values
+ * @param highestOffset no record of the keys lies above it; MAX_VALUE if only the keys can tell
  * @param endOffset the records from this offset on were not yet written or not yet committed
  * @param stuck the replicas on which a transaction is open that has ended on another replica
  * @param unexpired of an internal topic, the keys that Kafka is not known to have expired
@@ -20,6 +21,7 @@ import org.logdiff.format.Bytes;
  */
 public record Disputes(
     List<Key> keys,
+    long highestOffset,
     long endOffset,
     Set<Integer> stuck,
     List<Key> unexpired,
@@ -30,7 +32,14 @@ public record Disputes(
 
   /** Before the expiry and the earlier leaders are known. */
   public static Disputes of(List<Key> keys, long endOffset, Set<Integer> stuck) {
-    return new Disputes(keys, endOffset, stuck, keys, Optional.empty(), true, Downstream.UNKNOWN);
+    return of(keys, Long.MAX_VALUE, endOffset, stuck);
+  }
+
+  /** The same, for keys that may be too many to read them for their offsets. */
+  public static Disputes of(
+      List<Key> keys, long highestOffset, long endOffset, Set<Integer> stuck) {
+    return new Disputes(
+        keys, highestOffset, endOffset, stuck, keys, Optional.empty(), true, Downstream.UNKNOWN);
   }
 
   /**
@@ -74,7 +83,9 @@ public record Disputes(
 
   /** Whether the keys were compared, and a transaction that is open everywhere hides none. */
   boolean areKnown() {
-    return endOffset >= 0 && keys.stream().allMatch(key -> key.lastOffset() < endOffset);
+    return endOffset >= 0
+        && (highestOffset < endOffset
+            || keys.stream().allMatch(key -> key.lastOffset() < endOffset));
   }
 
   public Disputes without(List<Bytes> others) {
@@ -85,19 +96,35 @@ public record Disputes(
 
   public Disputes withKeys(List<Key> all, List<Key> notExpired) {
     return new Disputes(
-        all, endOffset, stuck, notExpired, assumedRetention, mayHaveLed, downstream);
+        all,
+        Long.MAX_VALUE,
+        endOffset,
+        stuck,
+        notExpired,
+        assumedRetention,
+        mayHaveLed,
+        downstream);
   }
 
   public Disputes withLeadership(boolean mayWrongReplicaHaveLed) {
     return new Disputes(
-        keys, endOffset, stuck, unexpired, assumedRetention, mayWrongReplicaHaveLed, downstream);
+        keys,
+        highestOffset,
+        endOffset,
+        stuck,
+        unexpired,
+        assumedRetention,
+        mayWrongReplicaHaveLed,
+        downstream);
   }
 
   public Disputes withAssumedRetention(Optional<String> setting) {
-    return new Disputes(keys, endOffset, stuck, unexpired, setting, mayHaveLed, downstream);
+    return new Disputes(
+        keys, highestOffset, endOffset, stuck, unexpired, setting, mayHaveLed, downstream);
   }
 
   public Disputes with(Downstream other) {
-    return new Disputes(keys, endOffset, stuck, unexpired, assumedRetention, mayHaveLed, other);
+    return new Disputes(
+        keys, highestOffset, endOffset, stuck, unexpired, assumedRetention, mayHaveLed, other);
   }
 }

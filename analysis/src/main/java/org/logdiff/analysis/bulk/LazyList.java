@@ -92,6 +92,11 @@ public final class LazyList<T> extends AbstractList<T> {
         });
   }
 
+  /** What makes the elements. */
+  IntFunction<T> elements() {
+    return elements;
+  }
+
   @Override
   public T get(int index) {
     return elements.apply(Objects.checkIndex(index, size));

@@ -41,7 +41,9 @@ public record LossOptions(
     FINDINGS,
 
     /** The result of each answer about the past, where the plan asks about keys instead. */
-    ANSWERS
+    ANSWERS,
+    /** The digest of the keys of each lost marker, which takes a SHA-256 of each key. */
+    KEY_DIGESTS
   }
 
   /** Without postponed work. */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.format.Bytes;
@@ -21,7 +22,7 @@ import org.logdiff.format.Bytes;
  * Stores records that resemble a model, each as its differences from that model. The bytes are read
  * only by this object, so they are no file format, and a new component needs no change here. A long
  * list is decoded only when it is read, so a record whose proof nobody asks for is quick to get,
- * and small.
+ * and small. If such a list is stored again, only its place is written.
  */
 public final class SimilarRecords<T extends Record> {
   private enum Tag {
@@ -33,6 +34,7 @@ public final class SimilarRecords<T extends Record> {
     OPTIONAL,
     OPTIONAL_LONG,
     LIST,
+    STORED_LIST,
     RECORD,
     CONSTANT
   }
@@ -101,6 +103,37 @@ public final class SimilarRecords<T extends Record> {
     }
   }
 
+  /** The bytes of one record, which are read again if a garbage collection has taken them. */
+  private record Source(SimilarRecords<?> store, long address, Supplier<byte[]> bytes) {}
+
+  /** A long list within a stored record. Its elements are decoded together. */
+  private static final class StoredList implements IntFunction<Object> {
+    private final Source source;
+    private final Model like;
+    private final int start;
+    private final int size;
+    private volatile Supplier<List<Object>> decoded;
+
+    StoredList(Source source, Model like, int start, int size) {
+      this.source = source;
+      this.like = like;
+      this.start = start;
+      this.size = size;
+    }
+
+    @Override
+    public Object apply(int index) {
+      if (decoded == null) {
+        decoded =
+            new WeaklyKept<>(
+                () ->
+                    source.store.readElements(
+                        size, like, new Block(source.bytes.get()).skip(start)));
+      }
+      return decoded.get().get(index);
+    }
+  }
+
   private final Scratch scratch;
   private final Class<T> type;
   private final Model model;
@@ -124,12 +157,18 @@ public final class SimilarRecords<T extends Record> {
   }
 
   public T get(long address) {
-    Supplier<byte[]> bytes = new WeaklyKept<>(() -> scratch.get(address));
-    return type.cast(read(model, new Block(bytes.get()), bytes));
+    Source source = sourceAt(address);
+    return type.cast(read(model, new Block(source.bytes.get()), source));
+  }
+
+  private Source sourceAt(long address) {
+    return new Source(this, address, new WeaklyKept<>(() -> scratch.get(address)));
   }
 
   private void write(Object value, Model like, Block out) {
-    if (Objects.equals(value, like.value)) {
+    if (value instanceof LazyList<?> list && list.elements() instanceof StoredList stored) {
+      writePlace(stored, tag(Tag.STORED_LIST, out));
+    } else if (Objects.equals(value, like.value)) {
       tag(Tag.AS_MODEL, out);
     } else if (value instanceof Long number) {
       tag(Tag.LONG, out).putLong(number);
@@ -164,7 +203,7 @@ public final class SimilarRecords<T extends Record> {
   /**
    * @param source of the block's bytes; null to decode all lists at once
    */
-  private Object read(Model like, Block in, Supplier<byte[]> source) {
+  private Object read(Model like, Block in, Source source) {
     return switch (TAGS.get(in.getInt())) {
       case AS_MODEL -> like.value;
       case LONG -> Long.valueOf(in.getLong());
@@ -174,12 +213,13 @@ public final class SimilarRecords<T extends Record> {
       case OPTIONAL -> Optional.ofNullable(read(like.part(0), in, source));
       case OPTIONAL_LONG -> OptionalLong.of(in.getLong());
       case LIST -> readList(like, in, source);
+      case STORED_LIST -> readPlace(in);
       case RECORD -> readRecord(like, in, source);
       case CONSTANT -> constants.get(in.getInt());
     };
   }
 
-  private List<Object> readList(Model like, Block in, Supplier<byte[]> source) {
+  private List<Object> readList(Model like, Block in, Source source) {
     int size = in.getInt();
     int sizeBytes = in.getSectionBytes();
     int start = in.sizeBytes();
@@ -187,17 +227,33 @@ public final class SimilarRecords<T extends Record> {
       return readElements(size, like, in);
     }
     in.skip(sizeBytes);
-    return LazyList.readTogether(
-        size, () -> readElements(size, like, new Block(source.get()).skip(start)));
+    return LazyList.of(size, new StoredList(source, like, start, size));
+  }
+
+  private void writePlace(StoredList list, Block out) {
+    out.putLong(indexOf(list.source.store, same -> same))
+        .putLong(list.source.address)
+        .putLong(indexOf(list.like, same -> same))
+        .putLong(list.start)
+        .putLong(list.size);
+  }
+
+  private List<Object> readPlace(Block in) {
+    Source source = ((SimilarRecords<?>) constants.get(in.getInt())).sourceAt(in.getLong());
+    StoredList list =
+        new StoredList(source, (Model) constants.get(in.getInt()), in.getInt(), in.getInt());
+    return LazyList.of(list.size, list);
   }
 
   private List<Object> readElements(int size, Model like, Block in) {
     Object[] elements = new Object[size];
-    Arrays.setAll(elements, i -> read(like.part(i), in, null));
+    for (int i = 0; i < size; i++) {
+      elements[i] = read(like.part(i), in, null);
+    }
     return Collections.unmodifiableList(Arrays.asList(elements));
   }
 
-  private Object readRecord(Model like, Block in, Supplier<byte[]> source) {
+  private Object readRecord(Model like, Block in, Source source) {
     Layout layout = (Layout) constants.get(in.getInt());
     Object[] components = new Object[layout.accessors().size()];
     for (int i = 0; i < components.length; i++) {

@@ -245,6 +245,9 @@ public final class CompareCommand extends ConsoleCommand {
     if (isStaged && !showsAlternatives(detail)) {
       request = request.withLosses(request.losses().postponing(LossOptions.Work.ANSWERS));
     }
+    if (isStaged && incident == null) {
+      request = request.withLosses(request.losses().postponing(LossOptions.Work.KEY_DIGESTS));
+    }
     Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
     StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
     Instant start = Instant.now();

@@ -7,6 +7,7 @@ import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.bulk.MemoryScratch;
 import org.logdiff.analysis.bulk.Scratch;
@@ -27,6 +28,9 @@ public final class ScratchFile implements Scratch {
   private static final long CHECKED_EVERY_BYTES = 8L << 20;
   private static final long IN_MEMORY = 1L << 62;
 
+  private static final int PAGE_BYTES = 16 << 10;
+  private static final int KEPT_PAGES = 16;
+
   private static WeakReference<ScratchFile> latest = new WeakReference<>(null);
 
   private final Path folder;
@@ -35,6 +39,11 @@ public final class ScratchFile implements Scratch {
   /** Unlike a channel, it stays open when a thread is interrupted. */
   private RandomAccessFile file;
 
+  /** The pages that were read last, because small blocks are mostly read in their order. */
+  private final byte[][] pages = new byte[KEPT_PAGES][0];
+
+  private final long[] pageStarts = new long[KEPT_PAGES];
+  private long writtenBytes;
   private volatile long sizeBytes;
   private long checkedToBytes;
   private boolean hasFailed;
@@ -84,6 +93,7 @@ public final class ScratchFile implements Scratch {
               .putInt(block.length)
               .put(block)
               .array());
+      writtenBytes = sizeBytes;
       return true;
     } catch (IOException e) {
       return false; // the block stays in memory, so nothing is lost
@@ -105,14 +115,31 @@ public final class ScratchFile implements Scratch {
       return overflow.get(address - IN_MEMORY);
     }
     try {
-      byte[] length = new byte[Integer.BYTES];
-      file.seek(address);
-      file.readFully(length);
-      byte[] block = new byte[ByteBuffer.wrap(length).getInt()];
-      file.readFully(block);
-      return block;
+      int length = ByteBuffer.wrap(read(address, Integer.BYTES)).getInt();
+      return read(address + Integer.BYTES, length);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the temporary file in " + folder, e);
     }
+  }
+
+  private byte[] read(long position, int length) throws IOException {
+    int at = (int) (position % PAGE_BYTES);
+    if (length > PAGE_BYTES - at) {
+      return readFromFile(position, length);
+    }
+    int place = (int) (position / PAGE_BYTES % KEPT_PAGES);
+    long start = position - at;
+    if (pageStarts[place] != start || pages[place].length < at + length) {
+      pages[place] = readFromFile(start, (int) Math.min(PAGE_BYTES, writtenBytes - start));
+      pageStarts[place] = start;
+    }
+    return Arrays.copyOfRange(pages[place], at, at + length);
+  }
+
+  private byte[] readFromFile(long position, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    file.seek(position);
+    file.readFully(bytes);
+    return bytes;
   }
 }

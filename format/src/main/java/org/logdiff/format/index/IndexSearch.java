@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -22,6 +24,11 @@ final class IndexSearch<E> implements Closeable {
   private final ReadOnlyFile file;
   private final EntryFormat<E> format;
   private final EntrySlots slots;
+
+  /**
+   * The entries that lead a search to its page. All searches share them: at most two for a page.
+   */
+  private final Map<Integer, E> signposts = new ConcurrentHashMap<>();
 
   IndexSearch(EvidenceView view, Path path, EntryFormat<E> format) throws IOException {
     this.format = format;
@@ -66,7 +73,7 @@ final class IndexSearch<E> implements Closeable {
         page = entries(low, high - low);
       }
       int middle = (low + high) >>> 1;
-      Optional<E> read = page == null ? entry(middle) : at(page, middle - first);
+      Optional<E> read = page == null ? signpost(middle) : at(page, middle - first);
       if (read.isEmpty() || !isBetween(below, read.get(), above)) {
         return Optional.empty();
       }
@@ -84,6 +91,13 @@ final class IndexSearch<E> implements Closeable {
   @Override
   public void close() throws IOException {
     file.close();
+  }
+
+  private Optional<E> signpost(int i) throws IOException {
+    if (!signposts.containsKey(i)) {
+      entry(i).ifPresent(entry -> signposts.put(i, entry));
+    }
+    return Optional.ofNullable(signposts.get(i));
   }
 
   private EntrySlots findSlots() throws IOException {

@@ -43,7 +43,6 @@ import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerProtocols;
-import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -499,8 +498,7 @@ public final class EvidenceScan implements AutoCloseable {
             sample ->
                 new KeyEvaluation(
                     sample.history(), sample.weight(), ranges, ledger, unseen, outages, taken));
-    List<KeyEvaluation> keys =
-        LazyList.of(made.size(), new RecentAnswers<Integer, KeyEvaluation>(made::get)::to);
+    List<KeyEvaluation> keys = SampleEvaluations.keptFrom(made);
     if (samplesOfParts == null) {
       samplesOfParts = KeysOfParts.index(keys, request.memory());
     }

@@ -42,7 +42,12 @@ public final class KeyEvaluation {
   /** For each record of the history; null for a record of no transaction. */
   private final TransactionPart[] parts;
 
-  private final List<TransactionPart> unproven = new ArrayList<>();
+  private final List<TransactionPart> unproven = new ArrayList<>(1);
+
+  /** No assumed outcome changes these, and each round of the outcomes asks for them again. */
+  private final List<MissedAborts> knownMissedAborts = new ArrayList<>(0);
+
+  private record MissedAborts(int replica, long offset, int most, List<MissedEnd> ends) {}
 
   KeyEvaluation(
       KeyHistory history,
@@ -216,6 +221,17 @@ public final class KeyEvaluation {
    * @param most that are looked for
    */
   public List<MissedEnd> missedAborts(int replica, long offset, int most) {
+    for (MissedAborts known : knownMissedAborts) {
+      if (known.replica == replica && known.offset == offset && known.most == most) {
+        return known.ends;
+      }
+    }
+    List<MissedEnd> ends = findMissedAborts(replica, offset, most);
+    knownMissedAborts.add(new MissedAborts(replica, offset, most, ends));
+    return ends;
+  }
+
+  private List<MissedEnd> findMissedAborts(int replica, long offset, int most) {
     if (!mayHaveBeenMisled(replica, offset, outages.above(offset))) {
       return List.of();
     }

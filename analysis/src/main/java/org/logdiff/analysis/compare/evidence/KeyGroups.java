@@ -1,7 +1,6 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -221,7 +220,9 @@ public final class KeyGroups implements AutoCloseable {
     List<KeyRecord> relevant = relevantRecords(key);
     long inDeletedSegment = deleted.tombstoneOffset(key);
     long[] offsets = new long[relevant.size() + (inDeletedSegment < 0 ? 0 : 1)];
-    Arrays.setAll(offsets, i -> i < relevant.size() ? relevant.get(i).offset() : inDeletedSegment);
+    for (int i = 0; i < offsets.length; i++) {
+      offsets[i] = i < relevant.size() ? relevant.get(i).offset() : inDeletedSegment;
+    }
     return offsets;
   }
 

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.util.List;
+import java.util.Objects;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.replica.key.KeyHash;
 
@@ -26,6 +27,24 @@ record KeySignature(List<OfRecord> records) {
       int zone,
       List<SegmentEnd> betweenSegments,
       int zoneOfDeletedTombstone) {
+    /** It is called for each key, and a record's own is slow without the JVM's second compiler. */
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof OfRecord that
+          && holders == that.holders
+          && isTombstone == that.isTombstone
+          && Objects.equals(transaction, that.transaction)
+          && zone == that.zone
+          && betweenSegments.equals(that.betweenSegments)
+          && zoneOfDeletedTombstone == that.zoneOfDeletedTombstone;
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(
+          holders, isTombstone, transaction, zone, betweenSegments, zoneOfDeletedTombstone);
+    }
+
     private void write(Block out) {
       out.putLong(holders).putLong(isTombstone ? 1 : 0).putLong(zone);
       transaction.write(out);

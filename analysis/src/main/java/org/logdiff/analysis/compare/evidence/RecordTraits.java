@@ -57,6 +57,9 @@ final class RecordTraits {
   /** By replica and segment: the offset after the last batch, or 0 until that is asked for. */
   private final long[][] segmentEnds;
 
+  /** By replica. Signatures that share these objects are quick to compare. */
+  private final SegmentEnd[] latestEnds;
+
   private final BatchLocator locator = new BatchLocator();
 
   RecordTraits(
@@ -90,6 +93,7 @@ final class RecordTraits {
             .distinct()
             .toArray();
     this.uncontested = uncontested;
+    latestEnds = new SegmentEnd[replicas.size()];
     segmentEnds =
         replicas.stream()
             .map(replica -> new long[replica.segments().size()])
@@ -148,7 +152,7 @@ final class RecordTraits {
     if (history.size() <= 1) {
       return history;
     }
-    List<KeyRecord> kept = new ArrayList<>();
+    List<KeyRecord> kept = new ArrayList<>(history.size());
     for (int i = history.size() - 1; i >= 0; i--) {
       if (kept.isEmpty() || !isSuperseded(history.get(i), kept.get(kept.size() - 1))) {
         kept.add(history.get(i));
@@ -182,12 +186,12 @@ final class RecordTraits {
 
   private KeySignature.OfRecord of(KeyRecord record, long deletedTombstoneOffset)
       throws IOException {
-    List<SegmentEnd> betweenSegments = new ArrayList<>(0);
+    List<SegmentEnd> betweenSegments = new ArrayList<>(replicas.size());
     for (int r = 0; r < replicas.size(); r++) {
       if (!record.isOn(r) && !record.isTombstone() && ranges.get(r).covers(record.offset())) {
         int segment = replicas.get(r).segmentOf(record.offset());
         if (record.offset() >= endOf(r, segment)) {
-          betweenSegments.add(new SegmentEnd(r, segment));
+          betweenSegments.add(segmentEnd(r, segment));
         }
       }
     }
@@ -200,6 +204,13 @@ final class RecordTraits {
         deletedTombstoneOffset > record.offset()
             ? zoneOf(deletedTombstoneOffset)
             : KeySignature.NO_ZONE);
+  }
+
+  private SegmentEnd segmentEnd(int r, int segment) {
+    if (latestEnds[r] == null || latestEnds[r].segment() != segment) {
+      latestEnds[r] = new SegmentEnd(r, segment);
+    }
+    return latestEnds[r];
   }
 
   /** Numbers the stretches of the log that no bound divides. */

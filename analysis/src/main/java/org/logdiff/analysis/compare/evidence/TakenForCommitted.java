@@ -95,10 +95,11 @@ final class TakenForCommitted {
     return (part.outcome() == Outcomes.Outcome.ABORTED
             || part.outcome() == Outcomes.Outcome.UNPROVEN)
         && (part.holders() & 1 << replica) != 0
-        && transactions
-            .ownOutcome(replica, part)
-            .filter(k -> k == ProducerEvent.Kind.COMMIT)
-            .isPresent();
+        && (lastHidden.containsKey(Map.entry(part, replica)) // saves a search of the ledger
+            || transactions
+                .ownOutcome(replica, part)
+                .filter(k -> k == ProducerEvent.Kind.COMMIT)
+                .isPresent());
   }
 
   /**

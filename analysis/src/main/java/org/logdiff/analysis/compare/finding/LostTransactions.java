@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
@@ -67,7 +68,8 @@ public final class LostTransactions {
             .flatMap(each -> unreadData(each).stream())
             .distinct()
             .toList();
-    try (TransactionKeys reader = new TransactionKeys(unread, request.memory())) {
+    boolean makesDigests = !listing.options().postponed().contains(LossOptions.Work.KEY_DIGESTS);
+    try (TransactionKeys reader = new TransactionKeys(unread, makesDigests, request.memory())) {
       Map<TransactionKeys.Data, LossDetail.Keys> keys =
           unread.isEmpty()
               ? Map.of()

@@ -14,6 +14,7 @@ import org.logdiff.analysis.assess.KeyListDigest;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.SharedKeys;
 import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -38,7 +39,9 @@ final class TransactionKeys implements AutoCloseable {
   private final List<Data> transactions;
   private final Map<Long, List<Integer>> byProducer;
 
-  /** For each record: 16 bytes of its key's SHA-256, and its transaction's index. */
+  private final boolean makesDigests;
+
+  /** For each record: 16 bytes of its key's hash, and its transaction's index. */
   private final LongTable hashes;
 
   /**
@@ -49,7 +52,8 @@ final class TransactionKeys implements AutoCloseable {
 
   private final Map<Integer, List<Bytes>> examples = new HashMap<>();
 
-  TransactionKeys(List<Data> transactions, PagePool memory) {
+  TransactionKeys(List<Data> transactions, boolean makesDigests, PagePool memory) {
+    this.makesDigests = makesDigests;
     this.transactions = transactions;
     byProducer =
         IntStream.range(0, transactions.size())
@@ -90,7 +94,7 @@ final class TransactionKeys implements AutoCloseable {
               examples.getOrDefault(i, List.of()).stream().map(KeyEvidence::new).toList(),
               counts[i],
               areAll,
-              areAll ? digests.get(i).toString() : null,
+              areAll && makesDigests ? digests.get(i).toString() : null,
               sharedBy(i),
               List.of()));
     }
@@ -140,6 +144,11 @@ final class TransactionKeys implements AutoCloseable {
     private final Map<Integer, List<Bytes>> first = new HashMap<>();
     private final MessageDigest sha256 = Fingerprint.digest("SHA-256");
 
+    /** The transactions of the producer that was asked for last. */
+    private List<Integer> ofProducer;
+
+    private long producerId;
+
     @Override
     public boolean wantsRecordsOf(int mask, ReplicaCursor cursor, Alignment alignment) {
       SegmentCursor batch = cursor.span();
@@ -153,7 +162,11 @@ final class TransactionKeys implements AutoCloseable {
     }
 
     private List<Integer> candidates(SegmentCursor batch) {
-      return batch.isControl() ? List.of() : byProducer.getOrDefault(batch.producerId(), List.of());
+      if (ofProducer == null || producerId != batch.producerId()) {
+        producerId = batch.producerId();
+        ofProducer = byProducer.getOrDefault(producerId, List.of());
+      }
+      return batch.isControl() ? List.of() : ofProducer;
     }
 
     @Override
@@ -165,13 +178,21 @@ final class TransactionKeys implements AutoCloseable {
           if (first.getOrDefault(index, List.of()).size() < LossDetail.Keys.MOST_EXAMPLES) {
             addExample(first, index, record.key().orElseThrow());
           }
-          sha256.update(record.array(), record.keyAt(), record.keyLength());
-          ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
+          KeyHash hash = hashOfKey(record);
           synchronized (hashes) {
-            hashes.addRow(hash.getLong(), hash.getLong(), index);
+            hashes.addRow(hash.high(), hash.low(), index);
           }
         }
       }
+    }
+
+    private KeyHash hashOfKey(RecordCursor record) {
+      if (!makesDigests) {
+        return KeyHash.of(record.array(), record.keyAt(), record.keyLength());
+      }
+      sha256.update(record.array(), record.keyAt(), record.keyLength());
+      ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
+      return new KeyHash(hash.getLong(), hash.getLong());
     }
   }
 

@@ -22,10 +22,10 @@ public final class Suspects implements AutoCloseable {
   /** The views that make a key suspicious. A further one ends at the last stable offset. */
   private static final int FINAL_VIEWS = 3;
 
-  private static final int HASH_HIGH = 0;
-  private static final int HASH_LOW = 1;
-
-  private static final int STATES = 2;
+  private static final int OFFSET = 0;
+  private static final int HASH_HIGH = 1;
+  private static final int HASH_LOW = 2;
+  private static final int ROW = 3;
 
   private final List<ReplicaRange> ranges;
   private final KeyJudge judge;
@@ -34,10 +34,13 @@ public final class Suspects implements AutoCloseable {
   private final int replicaCount;
   private final int finalStates;
 
-  /** In the order in which the keys were met. */
+  /** The final states, in the order in which the keys were met. */
   private final LongTable rows;
 
-  /** By a key's number: the offset in question, half of the hash, and the key's row. */
+  /** Until {@link #finish}: each key's offset in question, its hash and its row. */
+  private final LongTable met;
+
+  /** By a key's number: the offset in question, and the key's row. */
   private final LongTable order;
 
   private KeyIndex index;
@@ -55,8 +58,9 @@ public final class Suspects implements AutoCloseable {
     hasParted = (replica, offset) -> ranges.get(replica).partsAtEnd();
     replicaCount = ranges.size();
     finalStates = Math.min(states, FINAL_VIEWS * replicaCount);
-    rows = new LongTable(memory, STATES + finalStates);
-    order = new LongTable(memory, 3);
+    rows = new LongTable(memory, finalStates);
+    met = new LongTable(memory, ROW + 1);
+    order = new LongTable(memory, 2);
   }
 
   /** One for each thread: they judge keys, and keep the suspicious ones. */
@@ -110,7 +114,7 @@ public final class Suspects implements AutoCloseable {
 
   /** A replica's latest record of a key in the first view, as a {@link KeyState}. */
   public long stateOf(int key, int replica) {
-    return rows.get(rowOf(key), STATES + replica);
+    return rows.get(rowOf(key), replica);
   }
 
   private List<KeyJudgement> judgeView(long[] states, int from) {
@@ -126,27 +130,29 @@ public final class Suspects implements AutoCloseable {
   }
 
   private synchronized void keep(KeyHash hash, long[] states, long offset) {
-    int row = rows.addRow(hash.high(), hash.low());
+    int row = rows.add(1);
     for (int i = 0; i < finalStates; i++) {
-      rows.set(row, STATES + i, states[i]);
+      rows.set(row, i, states[i]);
       if (!KeyState.isNone(states[i])) {
         lowestOffset = Math.min(lowestOffset, KeyState.offset(states[i]));
       }
     }
-    order.addRow(offset, hash.high(), row);
+    met.addRow(offset, hash.high(), hash.low(), row);
   }
 
   /** Numbers the keys, after all were judged. */
   public void finish() {
-    order.sort();
+    met.sort();
     index = new KeyIndex(memory, size());
     for (int key = 0; key < size(); key++) {
-      index.add(new KeyHash(rows.get(rowOf(key), HASH_HIGH), rows.get(rowOf(key), HASH_LOW)));
+      index.add(new KeyHash(met.get(key, HASH_HIGH), met.get(key, HASH_LOW)));
+      order.addRow(met.get(key, OFFSET), met.get(key, ROW));
     }
+    met.close();
   }
 
   private int rowOf(int key) {
-    return order.getInt(key, 2);
+    return order.getInt(key, 1);
   }
 
   /**
@@ -158,7 +164,7 @@ public final class Suspects implements AutoCloseable {
   }
 
   public int size() {
-    return order.size();
+    return rows.size();
   }
 
   public boolean isEmpty() {
@@ -186,13 +192,13 @@ public final class Suspects implements AutoCloseable {
 
   /** The lowest offset at which a value of the key is wrongly there, or wrongly gone. */
   long offsetOf(int key) {
-    return order.get(key, 0);
+    return order.get(key, OFFSET);
   }
 
   /** Whether the record at an offset is the key's last on some replica, in some view. */
   boolean isFinal(int key, long offset) {
     for (int i = 0, row = rowOf(key); i < finalStates; i++) {
-      if (KeyState.offset(rows.get(row, STATES + i)) == offset) {
+      if (KeyState.offset(rows.get(row, i)) == offset) {
         return true;
       }
     }
@@ -202,6 +208,7 @@ public final class Suspects implements AutoCloseable {
   @Override
   public void close() {
     rows.close();
+    met.close();
     order.close();
     if (index != null) {
       index.close();

@@ -56,6 +56,8 @@ final class KeyComparison {
   /** A row for each key that differs. */
   private final LongTable differences;
 
+  private long highestOffset = -1;
+
   /** A key that differs. */
   static final class Row {
     final KeyEvidence key;
@@ -74,8 +76,10 @@ final class KeyComparison {
   /**
    * @param disagreeing the keys on which consumers disagree
    * @param areAllReadCommitted whether read_committed consumers disagree on each of those
+   * @param highestOffset of any state of any row
    */
-  record Rows(List<Row> disagreeing, boolean areAllReadCommitted, List<Row> disputed) {}
+  record Rows(
+      List<Row> disagreeing, boolean areAllReadCommitted, List<Row> disputed, long highestOffset) {}
 
   /**
    * @param countsLag the keys whose last record a replica that is behind may never get
@@ -129,6 +133,7 @@ final class KeyComparison {
       long state = states[first + view];
       long offset = ConsumerViews.isValue(state) ? ConsumerViews.offset(state) : -1;
       differences.set(row, STATES + view, state);
+      highestOffset = Math.max(highestOffset, ConsumerViews.offset(state));
       if (offset >= 0 && offset < differences.get(row, OFFSET)) {
         differences.set(row, OFFSET, offset);
       }
@@ -156,7 +161,8 @@ final class KeyComparison {
     return new Rows(
         LazyList.select(all, disagreeing),
         disagreeing.equals(rowsWith(READ_COMMITTED_DISAGREE)),
-        LazyList.select(all, rowsWith(DISPUTED)));
+        LazyList.select(all, rowsWith(DISPUTED)),
+        highestOffset);
   }
 
   private BitSet rowsWith(int flag) {

@@ -63,6 +63,7 @@ public final class KeyDifferences {
           ranges.stream().anyMatch(range -> !range.unknown().isEmpty()),
           Disputes.of(
               LazyList.map(inLogs.disputed(), row -> disputed(row, replicas)),
+              inLogs.highestOffset(),
               views.decidedEnd(),
               stuck));
     }

@@ -115,6 +115,9 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** Empty unless all markers are known to have the same one. */
   public Optional<String> transactionalId() {
+    if (first().finding().detail().loss().transactionalId() == null) {
+      return Optional.empty(); // without reading each marker
+    }
     List<String> ids =
         eachMarker()
             .map(finding -> finding.detail().loss().transactionalId())
