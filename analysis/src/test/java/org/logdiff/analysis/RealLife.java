@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.bulk.LossOptions;
@@ -267,6 +268,23 @@ final class RealLife {
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
       return Comparison.run(
           ComparedHistory.request(logDirs(directory.path()), history().topic(), statement, config),
+          Progress.NONE);
+    }
+  }
+
+  /** Compares only some of the files, by their paths, with the whole metadata log among them. */
+  ComparisonReport compareOnly(Predicate<String> isGiven, GivenConfig config) {
+    Map<String, byte[]> files = files(Knowledge.METADATA);
+    files.keySet().removeIf(isGiven.negate());
+    try (MemoryDirectory directory = new MemoryDirectory(files, aftermath().nowMs())) {
+      List<Path> given =
+          files.keySet().stream()
+              .map(file -> directory.path().resolve(Path.of(file).getName(0)))
+              .distinct()
+              .sorted()
+              .toList();
+      return Comparison.run(
+          ComparedHistory.request(given, history().topic(), OperatorStatement.NONE, config),
           Progress.NONE);
     }
   }

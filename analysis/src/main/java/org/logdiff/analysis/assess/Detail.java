@@ -158,6 +158,8 @@ public record Detail(
     RETENTION_WAS_STATED,
     /** Another cause is left out only because the files of other replicas show no outage. */
     ASSUMES_NO_OUTAGE_OF_OTHERS,
+    /** The other replicas are correct only if an unrecorded change of leader cost no marker. */
+    ASSUMES_NO_MARKER_LOST_ON_ALL,
 
     /** A marker that all replicas lost is ruled out only by the clocks of different hosts. */
     ASSUMES_CLOCKS_AGREE,

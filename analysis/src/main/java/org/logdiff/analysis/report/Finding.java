@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.bulk.LazyList;
 
@@ -203,6 +204,13 @@ public record Finding(
   /** The same finding, no surer than what it rests on. */
   public Finding inferredFrom(List<String> otherAssumptions) {
     return toBuilder().confidence(Confidence.INFERRED).assumptions(otherAssumptions).build();
+  }
+
+  /** The same finding with one more assumption, and the same confidence. */
+  public Finding withAssumption(String further) {
+    return toBuilder()
+        .assumptions(Stream.concat(assumptions.stream(), Stream.of(further)).toList())
+        .build();
   }
 
   /** The same finding in other words. */

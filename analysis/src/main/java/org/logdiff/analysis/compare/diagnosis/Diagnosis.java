@@ -18,12 +18,14 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param outcomes of the transactions that nothing proves
  * @param keys explains any suspicious key
  * @param doubts about replicas that are at fault by only one outcome of a transaction
+ * @param assumedPresent the replicas that escape such a doubt only because nothing shows an outage
  */
 public record Diagnosis(
     OutcomeDecisions outcomes,
     List<LostEnds.LostEnd> ends,
     CauseSearch keys,
-    List<Explanation> doubts) {
+    List<Explanation> doubts,
+    Set<Integer> assumedPresent) {
   /** Empty if nothing is suspicious. */
   public static Optional<Diagnosis> of(
       PartitionEvidence evidence,
@@ -65,11 +67,13 @@ public record Diagnosis(
               .forEach(cause -> blamed.add(cause.replica()));
         });
     OffsetRanges tombstones = OffsetRanges.of(proven);
+    OpenOutcomes.Result open = new OpenOutcomes(shared).weigh(blamed);
     return Optional.of(
         new Diagnosis(
             outcomes,
             ends.isEmpty() || tombstones.isEmpty() ? ends : lostEnds.beside(tombstones),
             search,
-            new OpenOutcomes(shared).doubts(blamed)));
+            open.doubts(),
+            open.assumedPresent()));
   }
 }

@@ -32,6 +32,7 @@ final class OpenOutcomes {
   private final OutcomeDecisions decisions;
   private final ElectionTraces elections;
   private final AbortTraces aborts;
+  private final Set<Integer> assumedPresent = new HashSet<>();
 
   OpenOutcomes(CauseEvidence evidence) {
     context = evidence.context();
@@ -43,17 +44,22 @@ final class OpenOutcomes {
   }
 
   /**
-   * One for each such replica, by the first key that shows it.
+   * @param assumedPresent the replicas that escape a doubt only because nothing shows an outage
+   */
+  record Result(List<Explanation> doubts, Set<Integer> assumedPresent) {}
+
+  /**
+   * One doubt for each such replica, by the first key that shows it.
    *
    * @param certain the replicas that a key speaks against whatever the outcomes
    */
-  List<Explanation> doubts(Set<Integer> certain) throws IOException {
+  Result weigh(Set<Integer> certain) throws IOException {
     Set<Integer> named = new HashSet<>(LostEnds.lackingAny(transactions, decisions));
     named.addAll(certain);
     List<Explanation> doubts = new ArrayList<>();
     for (Tried tried : tried()) {
       if (named.size() == context.replicas().size()) {
-        return doubts;
+        return new Result(doubts, Set.of());
       }
       for (KeyEvaluation key : details.keysOfParts().touchedBy(tried.part)) {
         for (KeyJudgement judgement : key.judge(tried.assumed)) {
@@ -70,7 +76,8 @@ final class OpenOutcomes {
     }
     details.keys().forEach(key -> doubts.addAll(beyondCleaners(key, named)));
     details.keys().forEach(key -> doubts.addAll(onlyOnThoseAway(key, named)));
-    return doubts;
+    assumedPresent.removeAll(named);
+    return new Result(doubts, Set.copyOf(assumedPresent));
   }
 
   /**
@@ -86,10 +93,15 @@ final class OpenOutcomes {
       if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE
           && !named.contains(holder)
           && key.witnesses(judgement.offset(), assumed).isEmpty()
-          && mayHaveMissedTombstone(holder, judgement.offset())) {
-        Difference difference = Difference.of(key, judgement, assumed);
-        named.add(holder);
-        doubts.add(Explanation.ofDoubt(difference, holder, Doubt.MAY_BE_DELETED_EARLIER));
+          && details.unseen().hidesTombstone(judgement.offset())) {
+        if (wasAway(holder, judgement.offset())) {
+          named.add(holder);
+          doubts.add(
+              Explanation.ofDoubt(
+                  Difference.of(key, judgement, assumed), holder, Doubt.MAY_BE_DELETED_EARLIER));
+        } else {
+          assumePresent(List.of(holder), judgement.offset());
+        }
       }
     }
     return doubts;
@@ -106,19 +118,32 @@ final class OpenOutcomes {
       Difference difference = Difference.of(key, judgement, assumed);
       if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE
           && key.witnesses(judgement.offset(), assumed).isEmpty()
-          && difference.holders().allMatch(r -> mayHaveMissedTombstone(r, judgement.offset()))
-          && named.add(judgement.replica())) {
-        doubts.add(
-            Explanation.ofDoubt(difference, judgement.replica(), Doubt.MAY_BE_DELETED_LATER));
+          && details.unseen().hidesTombstone(judgement.offset())) {
+        if (!difference.holders().allMatch(r -> wasAway(r, judgement.offset()))) {
+          assumePresent(difference.holders().boxed().toList(), judgement.offset());
+        } else if (named.add(judgement.replica())) {
+          doubts.add(
+              Explanation.ofDoubt(difference, judgement.replica(), Doubt.MAY_BE_DELETED_LATER));
+        }
       }
     }
     return doubts;
   }
 
-  private boolean mayHaveMissedTombstone(int replica, long valueOffset) {
+  private boolean wasAway(int replica, long valueOffset) {
     Outages.Miss miss = details.outages().above(valueOffset);
-    return details.unseen().hidesTombstone(valueOffset)
-        && (miss.presence(replica) == Presence.AWAY || miss.dependsOnRetention(replica));
+    return miss.isShownAway(replica) || miss.dependsOnRetention(replica);
+  }
+
+  /** For a cause that needs an outage of all the suspects, and so is ruled out by one in sync. */
+  private void assumePresent(List<Integer> suspects, long valueOffset) {
+    if (assumedPresent.containsAll(suspects)) {
+      return;
+    }
+    Outages.Miss miss = details.outages().above(valueOffset);
+    if (suspects.stream().noneMatch(r -> miss.presence(r) == Presence.IN_SYNC)) {
+      suspects.stream().filter(miss::mayHaveUnseenOutage).forEach(assumedPresent::add);
+    }
   }
 
   private long cleanedTo(int r) {
@@ -166,6 +191,11 @@ final class OpenOutcomes {
         difference.losers().forEach(r -> replicas.put(r, Doubt.OUTCOME_OPEN));
       } else if (isEndTold(tried.part) && elections.sign(difference) != ElectionTraces.Sign.NONE) {
         difference.losers().forEach(r -> replicas.putIfAbsent(r, Doubt.MAY_BE_CUT_OFF));
+      } else if (decisions
+          .of(tried.part)
+          .filter(OutcomeDecisions.Decision::isInDoubt)
+          .isPresent()) {
+        assumePresent(difference.losers(), difference.offset());
       }
     }
     int holder = difference.judgement().replica();

@@ -367,6 +367,13 @@ public final class Outages {
                               + context.cluster().leadership().leaderlessMs(each)));
     }
 
+    /** Whether an outage is neither ruled out nor shown, not even a short one. */
+    public boolean mayHaveUnseenOutage(int replica) {
+      return presence(replica) != Presence.IN_SYNC
+          && !isShownAway(replica)
+          && byMetadata(replica).filter(Presence.UNKNOWN::equals).isEmpty();
+    }
+
     /** Whether something shows an outage. */
     public boolean isShownAway(int replica) {
       return presence(replica) == Presence.AWAY;

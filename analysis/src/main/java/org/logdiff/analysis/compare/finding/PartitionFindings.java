@@ -173,7 +173,7 @@ public final class PartitionFindings {
                 values.ofFurtherCommits(),
                 values.of(diagnosis.doubts(), each -> 1)));
     return LazyList.map(
-        dated(LazyList.concat(List.of(ofMarkers, ofKeys)), markers.and(ofKeys), lines),
+        dated(diagnosis, LazyList.concat(List.of(ofMarkers, ofKeys)), markers.and(ofKeys), lines),
         further::addedTo);
   }
 
@@ -187,7 +187,11 @@ public final class PartitionFindings {
                 evidence, request, diagnosis.keys().cause(MissedCommit.class), notedForExamples)
             .of(diagnosis.keys().of(key), each -> 1);
     return settled(
-        dated(own.stream().filter(each -> each.key() != null).toList(), markers.and(own), lines),
+        dated(
+            diagnosis,
+            own.stream().filter(each -> each.key() != null).toList(),
+            markers.and(own),
+            lines),
         notedForExamples);
   }
 
@@ -195,16 +199,19 @@ public final class PartitionFindings {
    * @param related the losses of all replicas at the same offsets
    */
   private List<Finding> dated(
-      List<Finding> losses, AbsencesOfLoss.Related related, LoggedSteps lines) throws IOException {
+      Diagnosis diagnosis, List<Finding> losses, AbsencesOfLoss.Related related, LoggedSteps lines)
+      throws IOException {
     AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), related);
     RetentionAssumptions retention =
         new RetentionAssumptions(context, evidence.outages().lowestRetention());
-    TraceAssumptions traces = new TraceAssumptions(evidence);
+    TraceAssumptions traces = new TraceAssumptions(evidence, diagnosis.assumedPresent());
     SkippedMarkerAssumptions times = new SkippedMarkerAssumptions(evidence);
+    LeaderChangeAssumptions leaders = new LeaderChangeAssumptions(evidence);
     Spool<Finding> findings = request.listing().spool();
     for (Finding loss : losses) {
       Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
-      findings.accept(withChoice(withObservations(times.addedTo(traces.addedTo(withOutage)))));
+      Finding assuming = leaders.addedTo(times.addedTo(traces.addedTo(withOutage)));
+      findings.accept(withChoice(withObservations(assuming)));
     }
     return findings.toList();
   }

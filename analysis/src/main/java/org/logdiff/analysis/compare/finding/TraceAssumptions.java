@@ -2,12 +2,13 @@ package org.logdiff.analysis.compare.finding;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -18,15 +19,22 @@ import org.logdiff.analysis.report.Words;
 
 /**
  * Says in a finding if another cause is left out only because the other replicas' files show no
- * outage (docs/internals/semantics.md, 5.7). That cause is a marker that they missed, or an unclean
- * election.
+ * outage (docs/internals/semantics.md, 5.7). That cause is a marker or a tombstone that they
+ * missed, or an unclean election.
  */
 final class TraceAssumptions {
   private final PartitionContext context;
   private final Outages outages;
   private final boolean mayHaveMarkers;
 
-  TraceAssumptions(PartitionEvidence evidence) {
+  /**
+   * A marker can be missing for certain, and yet explain the differing keys only if these had no
+   * outage.
+   */
+  private final Set<Integer> besideLostMarkers;
+
+  TraceAssumptions(PartitionEvidence evidence, Set<Integer> besideLostMarkers) {
+    this.besideLostMarkers = besideLostMarkers;
     context = evidence.context();
     PartitionEvidence.Details details = evidence.details().orElseThrow();
     outages = details.outages();
@@ -34,22 +42,23 @@ final class TraceAssumptions {
   }
 
   Finding addedTo(Finding finding) {
-    List<String> names =
-        finding.confidence() == Confidence.INFERRED
-            ? assumedPresent(finding).stream().map(context::name).toList()
-            : List.of();
-    if (names.isEmpty()) {
+    SortedSet<Integer> replicas =
+        finding.confidence() == Confidence.INFERRED ? assumedPresent(finding) : new TreeSet<>();
+    String contrast = replicas.isEmpty() ? "" : ", and " + finding.replica() + " had one";
+    if (finding.replica() != null && KindTable.of(finding).lack().isMarker()) {
+      besideLostMarkers.stream()
+          .filter(r -> !context.name(r).equals(finding.replica()))
+          .forEach(replicas::add);
+    }
+    if (replicas.isEmpty()) {
       return finding;
     }
-    String assumption =
-        Words.and(names)
-            + " had no outage: the files show none, and "
-            + finding.replica()
-            + " had one";
     return finding
         .withDetail(finding.detail().with(Detail.Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, true))
-        .inferredFrom(
-            Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
+        .withAssumption(
+            Words.and(replicas.stream().map(context::name).toList())
+                + " had no outage: the files show none"
+                + contrast);
   }
 
   private SortedSet<Integer> assumedPresent(Finding finding) {

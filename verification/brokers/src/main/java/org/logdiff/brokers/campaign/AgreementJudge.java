@@ -130,7 +130,8 @@ public record AgreementJudge(
                 || (namesCorrectReplica(less) && !namesCorrectReplica(more)));
     if (isWeaker
         && has(more, "inconsistent")
-        && errors(less).anyMatch(this::deniesOutageThatHappened)) {
+        && errors(less)
+            .anyMatch(each -> deniesOutageThatHappened(each) || deniesSharedLoss(each, more))) {
       return Outcome.NAMED_ASSUMPTION_IS_REFUTED;
     }
     return isWeaker ? Outcome.WEAKER_WITH_MORE_EVIDENCE : Outcome.NO_WEAKER;
@@ -146,6 +147,17 @@ public record AgreementJudge(
                 returned.stream()
                     .anyMatch(
                         node -> assumed.matches(".*kafka" + node + "\\b.* had no outage:.*")));
+  }
+
+  private static boolean deniesSharedLoss(JsonNode finding, JsonNode whole) {
+    return errors(whole)
+            .anyMatch(each -> each.path("id").asText().equals("marker-lost-on-all-replicas"))
+        && finding
+            .path("assumptions")
+            .valueStream()
+            .anyMatch(
+                each ->
+                    each.asText().startsWith("no change of leader has cost all replicas a marker"));
   }
 
   private static Stream<JsonNode> errors(JsonNode partition) {
