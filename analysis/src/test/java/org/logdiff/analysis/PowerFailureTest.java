@@ -2,16 +2,19 @@ package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -124,5 +127,63 @@ class PowerFailureTest {
         ComparedHistory.report(history.replay(), NotedHistory.noted(history)).findings().stream()
             .map(Finding::kind)
             .toList());
+  }
+
+  /** Only a replica that is not given can have compacted the marker away. */
+  @ParameterizedTest
+  @CsvSource({
+    "kafka./.*,false,CONSISTENT",
+    "kafka[12]/.*,false,UNDETERMINED",
+    "kafka./(?!__cluster).*,true,CONSISTENT",
+    "kafka[12]/(?!__cluster).*,true,UNDETERMINED"
+  })
+  void aHarmlessLossIsConsistentOnlyWithAllAssignedReplicas(
+      String paths, boolean isDescribed, Verdict verdict) {
+    RealLife life =
+        new RealLife(
+            History.history(
+                "brokers 4 | p1: begin k=1 x=1 commit | wait 5000 | power 2 | back 2 3 | p1: begin x=2 commit | f=1 | clean"),
+            0);
+    GivenConfig config = isDescribed ? new WithdrawalCheck(life).description() : GivenConfig.NONE;
+
+    assertEquals(
+        verdict,
+        life.compareOnly(path -> path.matches(paths), config).partitions().get(0).verdict());
+  }
+
+  /**
+   * No batch follows the election, so the followers' logs know nothing of it. Those that are not
+   * back in the ISR, or whose checkpoint is older than the transaction's end or newer than the log,
+   * may merely lack the leader's last batch.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "commit | wait 5000 | power 1 | back 2 3,1,100,true",
+    "commit | wait 5000 | power 1 | back 2 3,1,1,false",
+    "commit | wait 5000 | power 1 | back 2 3,2,100,false",
+    "| cut 2 3 | p1: commit | wait 5000 | power 2,1,100,false"
+  })
+  void idleFollowersInTheIsrShowThatTheMarkerIsLost(
+      String end, long highWatermark, long ofCoordinator, boolean isLost) {
+    RealLife life =
+        new RealLife(History.history("brokers 4 | p1: begin k=1 " + end + " | wait 5000"), 0);
+    Map<String, byte[]> files = life.files(Knowledge.METADATA);
+    long entries = Math.min(ofCoordinator, life.witnessed().coordinatorNotes().get(2).size());
+    byte[] checkpoint =
+        "0\n2\nfoo 0 %d\n__transaction_state 0 %d\n"
+            .formatted(highWatermark, entries)
+            .getBytes(StandardCharsets.UTF_8);
+    files.replaceAll(
+        (path, bytes) -> path.endsWith("replication-offset-checkpoint") ? checkpoint : bytes);
+
+    try (MemoryDirectory directory = new MemoryDirectory(files, life.aftermath().nowMs())) {
+      PartitionReport report = ComparedHistory.report(life.logDirs(directory.path()).subList(1, 3));
+
+      assertEquals(
+          isLost,
+          report.findings().stream()
+              .anyMatch(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS),
+          ComparedHistory.findings(report)::toString);
+    }
   }
 }

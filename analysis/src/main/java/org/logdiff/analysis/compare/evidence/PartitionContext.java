@@ -19,6 +19,7 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
 
 /**
  * What all findings of a partition speak about.
@@ -194,10 +195,17 @@ public record PartitionContext(
     return !known.isEmpty() && known.contains(true) == value;
   }
 
-  /** Whether all replicas are here that the partition has by the metadata. */
+  /**
+   * Whether all replicas are here that the partition has by the metadata log or a description, or
+   * else by the running cluster or the text logs. False if nothing names them.
+   */
   public boolean areAllGiven() {
+    List<Integer> assigned =
+        cluster.assignedNodes().isEmpty()
+            ? cluster.placement(TopicPartition.parse(partition).orElseThrow()).replicas()
+            : cluster.assignedNodes();
     List<Integer> given = replicas.stream().flatMap(replica -> replica.nodeId().stream()).toList();
-    return !cluster.assignedNodes().isEmpty() && given.containsAll(cluster.assignedNodes());
+    return !assigned.isEmpty() && given.containsAll(assigned);
   }
 
   /** Whether the log that counts has gone on without a replica. */

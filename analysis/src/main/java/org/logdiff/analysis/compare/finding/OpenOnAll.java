@@ -36,7 +36,6 @@ import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.format.TopicPartition;
 
 /**
  * A transaction that holds up the consumers of all replicas alike, and does not end by itself or
@@ -205,7 +204,7 @@ public record OpenOnAll(
     return transactions.lostOnAll().stream()
         .filter(
             loss ->
-                loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !areAllAssignedGiven())
+                loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !context.areAllGiven())
         .limit(1)
         .map(
             loss ->
@@ -214,20 +213,6 @@ public record OpenOnAll(
                     "why the replicas lack the marker after offset " + loss.offsets().last(),
                     "if another replica compacted it away, these may have missed tombstones too. Give all replicas, with the metadata log or with the output of kafka-topics.sh --describe in --config",
                     true));
-  }
-
-  /** By the metadata log, a description of the topic, or the running cluster. */
-  private boolean areAllAssignedGiven() {
-    List<Integer> assigned =
-        context
-            .cluster()
-            .placement(TopicPartition.parse(context.partition()).orElseThrow())
-            .replicas();
-    return !assigned.isEmpty()
-        && context.replicas().stream()
-            .flatMap(each -> each.nodeId().stream())
-            .toList()
-            .containsAll(assigned);
   }
 
   List<NotExamined> doubtsAboutLostMarkers() {

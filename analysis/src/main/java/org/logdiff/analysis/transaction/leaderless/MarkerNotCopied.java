@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
@@ -17,6 +18,8 @@ import org.logdiff.analysis.witness.coverage.StateCoverage;
  */
 final class MarkerNotCopied implements OtherCause {
   private static final long MARGIN_MS = Invariant.CLOCKS_APART_MS;
+  private static final String COPIED_TOGETHER =
+      "no replica caught up while its log dir was being copied";
 
   @Override
   public Verdict judge(UnmarkedData suspect) {
@@ -31,9 +34,13 @@ final class MarkerNotCopied implements OtherCause {
     if (suspect.isEachOwner(owner -> isFarOlderThanCopy(suspect, owner))) {
       return Verdict.ruledOutIf(ClockSkew.WITHIN_MARGIN);
     }
-    return suspect.isEachOwner(
-            owner -> isFarOlderThanCopy(suspect, owner) || hasEndedInOutage(suspect, owner))
-        ? Verdict.ruledOutIf(ClockSkew.ASSUMED)
+    Predicate<LoggedTransaction> isOlder =
+        owner -> isFarOlderThanCopy(suspect, owner) || hasEndedInOutage(suspect, owner);
+    if (suspect.isEachOwner(isOlder)) {
+      return Verdict.ruledOutIf(ClockSkew.ASSUMED);
+    }
+    return suspect.isEachOwner(isOlder.or(owner -> isLackedByFollowerInSync(suspect, owner)))
+        ? Verdict.ruledOutIf(ClockSkew.ASSUMED, COPIED_TOGETHER)
         : Verdict.leaves(Doubt.MAY_STILL_COME);
   }
 
@@ -45,31 +52,62 @@ final class MarkerNotCopied implements OtherCause {
             .anyMatch(end -> isNewerThanEntry(suspect, owner, end));
   }
 
-  /** By the time of a fetch, or by a checkpoint that has both the entry and the data. */
+  /** By the time of a fetch, or by a checkpoint of a replica that knows the later leader. */
   private static boolean isNewerThanEntry(
       UnmarkedData suspect, LoggedTransaction owner, ReplicaEnd end) {
-    LostOnAllJudge evidence = suspect.evidence();
-    List<CoordinatorEntry> entries = evidence.entriesOf(suspect.data().producerId(), owner);
-    CoordinatorEntry entry = entries.get(entries.size() - 1);
-    StateCoverage state = evidence.log().coverage().get(entry.log().partition());
     if (end.isFetched()) {
-      return end.inSyncMs()
-          > owner.completedMs() + (state.fetchedFromMs() < end.inSyncMs() ? 0 : MARGIN_MS);
+      long stateFromMs = coverageOf(suspect, lastEntryOf(suspect, owner)).fetchedFromMs();
+      return end.inSyncMs() > owner.completedMs() + (stateFromMs < end.inSyncMs() ? 0 : MARGIN_MS);
     }
+    return suspect.last().skipsLeaderEpoch() && isCheckpointedAfter(suspect, owner, end);
+  }
+
+  /**
+   * A follower learns of a leader epoch only with that epoch's first batch. In an idle partition,
+   * only its broker's metadata log shows that it has followed the later leader.
+   */
+  private static boolean isLackedByFollowerInSync(UnmarkedData suspect, LoggedTransaction owner) {
+    return suspect.outages().stream()
+        .filter(
+            outage -> outage.election() != null && suspect.completedMs(owner) <= outage.untilMs())
+        .flatMap(
+            outage ->
+                suspect.evidence().ends().stream()
+                    .filter(end -> !end.isFetched() && end.inSyncMs() >= outage.untilMs()))
+        .anyMatch(end -> isCheckpointedAfter(suspect, owner, end));
+  }
+
+  /**
+   * Whether one checkpoint of the replica's broker has both the transaction's last entry and the
+   * data.
+   */
+  private static boolean isCheckpointedAfter(
+      UnmarkedData suspect, LoggedTransaction owner, ReplicaEnd end) {
     // A marker that the data's own leader took, and no election lost, points to a cut copy.
     Stretch last = suspect.last();
     boolean wasWritten =
         suspect.history().startMsOf(last.leaderEpoch() + 1) > suspect.completedMs(owner)
             && !suspect.followsUncleanElection();
+    CoordinatorEntry entry = lastEntryOf(suspect, owner);
     return !wasWritten
-        && last.skipsLeaderEpoch()
-        && state.showsNewerThan(
-            entry.log(),
-            entry.offset(),
-            evidence.partition(),
-            end.nodeId(),
-            last.offsets().last(),
-            end.logEndOffset());
+        && coverageOf(suspect, entry)
+            .showsNewerThan(
+                entry.log(),
+                entry.offset(),
+                suspect.evidence().partition(),
+                end.nodeId(),
+                last.offsets().last(),
+                end.logEndOffset());
+  }
+
+  private static CoordinatorEntry lastEntryOf(UnmarkedData suspect, LoggedTransaction owner) {
+    List<CoordinatorEntry> entries =
+        suspect.evidence().entriesOf(suspect.data().producerId(), owner);
+    return entries.get(entries.size() - 1);
+  }
+
+  private static StateCoverage coverageOf(UnmarkedData suspect, CoordinatorEntry entry) {
+    return suspect.evidence().log().coverage().get(entry.log().partition());
   }
 
   private static boolean hasEndedInOutage(UnmarkedData suspect, LoggedTransaction owner) {
