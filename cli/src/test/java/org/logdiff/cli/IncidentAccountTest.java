@@ -89,6 +89,13 @@ class IncidentAccountTest {
   }
 
   @Test
+  void theFirstLineAlsoCountsAMarkerThatAllReplicasLack() throws IOException {
+    assertSays(
+        oneOutage().with("skipped-markers", "bills", 1).screen(ONLY_LEADERS_ARE_READ),
+        "Consumers are stuck now in carts-0, and perhaps affected in 3 more.");
+  }
+
+  @Test
   void aSymptomIsCountedOnlyWhereItOccurs() throws IOException {
     assertSays(
         new OldCluster(folder).with(STUCK, "carts", 2).with(PROVEN_TOMBSTONE, "users", 2).screen(),

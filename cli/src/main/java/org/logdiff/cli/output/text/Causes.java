@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
@@ -37,6 +38,7 @@ public final class Causes {
       List.of(
           Map.entry(
               Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
+          Map.entry(Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, "no election lost a marker"),
           Map.entry(Fact.ASSUMES_CLOCKS_AGREE, ClockSkew.ASSUMED),
           Map.entry(Fact.ASSUMES_CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
           Map.entry(
@@ -104,8 +106,20 @@ public final class Causes {
       return "";
     }
     Cause first = causes.get(0);
+    Map<String, PartitionDifference.Present> onAll =
+        causes.stream()
+            .filter(MarkersLostOnAll.class::isInstance)
+            .map(MarkersLostOnAll.class::cast)
+            .filter(any -> sumsUpPartitions())
+            .findFirst()
+            .map(MarkersLostOnAll::present)
+            .orElse(Map.of());
     Optional<String> present =
-        account.filter(any -> isInAccount(first)).flatMap(IncidentAccount::present);
+        account
+            .filter(
+                any ->
+                    isInAccount(first) || (first instanceof MarkersLostOnAll && !onAll.isEmpty()))
+            .flatMap(own -> own.present(onAll));
     if (present.isPresent()) {
       return " " + present.get();
     }
@@ -258,10 +272,12 @@ public final class Causes {
   /** Names the findings that have no paragraph; empty if all have one. */
   public Optional<String> rest() {
     List<Cause> told = told();
+    List<Cause> unnamed = unnamedWarnings(told);
     List<PlacedFinding> rest =
         causes.stream()
             .filter(cause -> !told.contains(cause) && !isInAccount(cause))
             .filter(cause -> !room.isTight() || cause.urgency() != Cause.Urgency.INFO)
+            .filter(cause -> !unnamed.contains(cause))
             .flatMap(cause -> cause.findings().stream())
             .toList();
     // The id alone would not tell that records can be lost.
@@ -284,9 +300,34 @@ public final class Causes {
                       ? ""
                       : " Also found: " + counted(byElection.get(false)) + "."));
     }
-    return rest.isEmpty()
+    List<String> parts = new ArrayList<>(rest.isEmpty() ? List.of() : List.of(counted(rest)));
+    if (!unnamed.isEmpty()) {
+      parts.add(
+          unnamed.stream().mapToLong(cause -> PlacedFinding.count(cause.findings())).sum()
+              + (rest.isEmpty() ? " warnings" : " other warnings"));
+    }
+    return parts.isEmpty()
         ? Optional.empty()
-        : Optional.of((paragraphCount() == 0 ? "Found: " : "Also found: ") + counted(rest) + ".");
+        : Optional.of(
+            (paragraphCount() == 0 ? "Found: " : "Also found: ") + Words.and(parts) + ".");
+  }
+
+  /**
+   * Beside errors, a tight screen has one number for many kinds of warning. An unclean election
+   * keeps its name, because records may be lost.
+   */
+  private List<Cause> unnamedWarnings(List<Cause> told) {
+    List<Cause> minor =
+        causes.stream()
+            .filter(
+                cause ->
+                    cause.urgency() == Cause.Urgency.WARNING
+                        && !told.contains(cause)
+                        && !isInAccount(cause))
+            .filter(
+                cause -> cause.findings().get(0).finding().kind() != FindingKind.UNCLEAN_ELECTION)
+            .toList();
+    return room.isTight() && minor.size() >= MOST_WARNINGS && errors() > 0 ? minor : List.of();
   }
 
   private static boolean isGrave(Cause cause) {

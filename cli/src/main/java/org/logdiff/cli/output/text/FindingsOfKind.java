@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Consequence;
@@ -136,15 +137,18 @@ final class FindingsOfKind implements Cause {
   @Override
   public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
     return withExamples(
-        urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1, namesPartitions);
+        urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1,
+        namesPartitions,
+        Phrases::partitions);
   }
 
   @Override
   public Paragraph shortParagraph(boolean namesPartitions, boolean isFirst) {
-    return withExamples(1, namesPartitions);
+    return withExamples(1, namesPartitions, Phrases::partitionsInShort);
   }
 
-  private Paragraph withExamples(int examples, boolean namesPartitions) {
+  private Paragraph withExamples(
+      int examples, boolean namesPartitions, Function<List<String>, String> naming) {
     List<String> replicas = PlacedFinding.replicas(findings);
     List<String> partitions = PlacedFinding.partitions(findings);
     List<PlacedFinding> unlike = firstOfEachInvariant();
@@ -174,9 +178,7 @@ final class FindingsOfKind implements Cause {
             + ": "
             + first.kind().id()
             + (replicas.isEmpty() ? "" : " on " + Words.some(replicas, FindingGroup.FEW))
-            + (namesPartitions && !partitions.isEmpty()
-                ? " in " + Phrases.partitions(partitions)
-                : ""),
+            + (namesPartitions && !partitions.isEmpty() ? " in " + naming.apply(partitions) : ""),
         points);
   }
 

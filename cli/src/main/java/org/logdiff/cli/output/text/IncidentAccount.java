@@ -84,19 +84,23 @@ public final class IncidentAccount {
     return cause.times();
   }
 
-  /** A sentence for the first line; empty if that of the gravest cause says it better. */
-  Optional<String> present() {
+  /**
+   * A sentence for the first line; empty if that of the gravest cause says it better.
+   *
+   * @param others by partition, the effect of the faults that have a paragraph of their own
+   */
+  Optional<String> present(Map<String, Present> others) {
     if (!sumsUpPartitions()) {
       return presentInDoubt();
     }
     Map<Present, List<String>> names = new EnumMap<>(Present.class);
-    partitions.forEach(
-        each ->
-            names
-                .computeIfAbsent(each.present(), any -> new ArrayList<>())
-                .add(each.partition().partition()));
+    Map<String, Present> byPartition = new LinkedHashMap<>();
+    partitions.forEach(each -> byPartition.put(each.partition().partition(), each.present()));
+    others.forEach((name, present) -> byPartition.merge(name, present, Present::graver));
+    byPartition.forEach(
+        (name, present) -> names.computeIfAbsent(present, any -> new ArrayList<>()).add(name));
     names.remove(Present.NOT_AFFECTED);
-    String why = names.size() == 1 ? whyPerhaps() : "";
+    String why = names.size() == 1 && others.isEmpty() ? whyPerhaps() : "";
     if (names.containsKey(Present.PROBABLY_AFFECTED)
         && names.containsKey(Present.PERHAPS_AFFECTED)) {
       names.get(Present.PERHAPS_AFFECTED).addAll(names.remove(Present.PROBABLY_AFFECTED));
@@ -109,9 +113,16 @@ public final class IncidentAccount {
                     + (clauses.isEmpty()
                         ? " now in " + named(present, own)
                         : " in " + own.size() + " more")));
-    return clauses.isEmpty()
-        ? presentInDoubt()
-        : Optional.of("Consumers are " + String.join(", and ", clauses) + why + ".");
+    if (clauses.isEmpty()) {
+      return presentInDoubt();
+    }
+    String last = clauses.remove(clauses.size() - 1);
+    return Optional.of(
+        "Consumers are "
+            + (clauses.isEmpty() ? "" : String.join(", ", clauses) + ", and ")
+            + last
+            + why
+            + ".");
   }
 
   private static String named(Present present, List<String> names) {
@@ -161,8 +172,11 @@ public final class IncidentAccount {
    */
   Paragraph paragraph(boolean namesPartitions, Room room, boolean isBelowRows) {
     List<String> keys =
-        new DifferingKeyLines(partitions, this::subject)
-            .sentences(room.isTight() ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
+        room == Room.LEAST && sumsUpPartitions()
+            ? keysInShort()
+            : new DifferingKeyLines(partitions, this::subject)
+                .sentences(
+                    room.isTight() ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
     List<String> points = new ArrayList<>(isBelowRows ? List.of() : cause.provenMarkers());
     if (!isBelowRows
         || (!doRowsCountAllKeys()
@@ -182,6 +196,18 @@ public final class IncidentAccount {
     }
     return new Paragraph(
         Style.PLAIN, room == Room.AMPLE || brokers().size() == 1 ? whoDiffers() : "", points);
+  }
+
+  private List<String> keysInShort() {
+    long count =
+        partitions.stream()
+            .flatMap(each -> each.keyCounts().values().stream())
+            .reduce(0L, Long::sum);
+    return count == 0
+        ? List.of()
+        : List.of(
+            (partitions.stream().allMatch(PartitionDifference::isCountExact) ? "" : "At least ")
+                + Phrases.count(count, "key differs.", "keys differ."));
   }
 
   private boolean doRowsCountAllKeys() {

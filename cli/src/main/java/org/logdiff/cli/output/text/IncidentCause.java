@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.MissedKinds;
@@ -126,7 +127,9 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     List<PlacedFinding> probable = open.stream().filter(PlacedFinding::isLoss).toList();
     String how = room == Room.AMPLE ? " " + rivals(open) : "";
     if (probable.isEmpty()) {
-      return (losses().isEmpty() ? "Either" : "For some keys, either")
+      long keys =
+          partitions.stream().mapToLong(each -> DifferingValues.count(each.partition())).sum();
+      return (losses().isEmpty() || keys == 1 ? "Either" : "For some keys, either")
           + " a replica missed a deletion, or the other replicas lost values"
           + how
           + ".";

@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.output.text.PartitionDifference.Present;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The markers that all replicas have lost in a change of leader. */
@@ -29,25 +31,51 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
   @Override
   public Optional<String> consequence() {
     PlacedFinding first = findings.get(0);
-    List<String> serving =
-        first.finding().effects().stream().flatMap(effect -> effect.replicas().stream()).toList();
-    boolean isOnAll =
-        first.assessment() == null
-            || serving.isEmpty()
-            || serving.size() >= first.assessment().replicas().size();
+
     return Optional.of(
-        (isOnAll
+        (isOnAll(first)
                 ? "Whichever broker leads, "
-                : "If " + String.join(" or ", serving) + " is the leader, ")
+                : "If " + String.join(" or ", serving(first)) + " is the leader, ")
             + Symptom.of(first).words()
             + ".");
+  }
+
+  /** By partition, whether consumers are affected now. */
+  Map<String, Present> present() {
+    Map<String, Present> all = new LinkedHashMap<>();
+    findings.forEach(each -> all.merge(each.partition(), present(each), Present::graver));
+    return all;
+  }
+
+  private static Present present(PlacedFinding placed) {
+    Symptom symptom = Symptom.of(placed.finding());
+    if (symptom == Symptom.NONE_SEEN || placed.assessment().placement().isOffline()) {
+      return Present.NOT_AFFECTED;
+    }
+    if (symptom == Symptom.WRONG_OUTCOME || !isOnAll(placed)) {
+      return Present.PERHAPS_AFFECTED;
+    }
+    return Symptom.stuckAt(placed.finding()).isPresent() ? Present.STUCK : Present.AFFECTED;
+  }
+
+  private static List<String> serving(PlacedFinding placed) {
+    return placed.finding().effects().stream()
+        .flatMap(effect -> effect.replicas().stream())
+        .toList();
+  }
+
+  private static boolean isOnAll(PlacedFinding placed) {
+    int serving = serving(placed).size();
+    return placed.assessment() == null
+        || serving == 0
+        || serving >= placed.assessment().replicas().size();
   }
 
   @Override
   public Paragraph shortParagraph(boolean namesPartitions, boolean isFirst) {
     return new Paragraph(
         Paint.Style.BAD,
-        paragraph(namesPartitions, isFirst).text(),
+        heading(namesPartitions, Phrases::partitionsInShort),
         List.of(point(findings.get(0), PlacedFinding.partitions(findings).size() > 1)));
   }
 
@@ -62,14 +90,14 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
       points.add("--verbose has " + (all.size() - SHOWN) + " more.");
     }
     points.add(cause());
-    return new Paragraph(
-        Paint.Style.BAD,
-        "error: "
-            + findings.get(0).finding().kind().id()
-            + (namesPartitions && !partitions.isEmpty()
-                ? " in " + Phrases.partitions(partitions)
-                : ""),
-        points);
+    return new Paragraph(Paint.Style.BAD, heading(namesPartitions, Phrases::partitions), points);
+  }
+
+  private String heading(boolean namesPartitions, Function<List<String>, String> naming) {
+    List<String> partitions = PlacedFinding.partitions(findings);
+    return "error: "
+        + findings.get(0).finding().kind().id()
+        + (namesPartitions && !partitions.isEmpty() ? " in " + naming.apply(partitions) : "");
   }
 
   /** Below rows that identify the markers. */

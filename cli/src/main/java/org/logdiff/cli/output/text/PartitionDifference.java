@@ -46,7 +46,11 @@ record PartitionDifference(
     AFFECTED,
     PROBABLY_AFFECTED,
     PERHAPS_AFFECTED,
-    NOT_AFFECTED
+    NOT_AFFECTED;
+
+    Present graver(Present other) {
+      return compareTo(other) <= 0 ? this : other;
+    }
   }
 
   /**

@@ -97,6 +97,16 @@ public final class Phrases {
     return Words.and(shown);
   }
 
+  /** As {@link #partitions}, but only their number if the list would leave topics out. */
+  static String partitionsInShort(Collection<String> names) {
+    long topics =
+        names.stream()
+            .map(name -> TopicPartition.parse(name).map(TopicPartition::topic).orElse(name))
+            .distinct()
+            .count();
+    return topics > PARTITIONS_SHOWN ? names.size() + " partitions" : partitions(names);
+  }
+
   /** As in {@code brokers 1 and 3}, or the names themselves if one is that of a directory. */
   static String brokers(Collection<String> names) {
     List<String> sorted =
