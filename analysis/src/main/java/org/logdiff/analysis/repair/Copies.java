@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.inspect.Explained;
@@ -64,6 +65,23 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
       end = Math.min(end, fetched.highWatermark());
     }
     return first < end ? Optional.of(new OffsetRange(first, end - 1)) : Optional.empty();
+  }
+
+  /** By broker, the copies that still have as many bytes as were fetched. */
+  Map<Integer, Path> wholeCopiesOf(String partition) {
+    Map<Integer, Path> whole = new TreeMap<>(directories.getOrDefault(partition, Map.of()));
+    whole.values().removeIf(replica -> !isWhole(replica));
+    return whole;
+  }
+
+  private boolean isWhole(Path replica) {
+    try {
+      PartitionDirectory files = PartitionDirectory.listExisting(view, replica);
+      long bytes = files.segments().stream().mapToLong(each -> each.log().sizeBytes()).sum();
+      return FetchedReplica.in(files).filter(each -> each.logBytes() == bytes).isPresent();
+    } catch (IOException e) {
+      return false; // a copy that cannot be read undoes nothing
+    }
   }
 
   private Path replica(String partition, int broker) {

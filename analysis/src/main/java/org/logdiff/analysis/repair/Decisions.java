@@ -59,7 +59,8 @@ public final class Decisions {
           .map(
               each ->
                   Ruling.of(each, store.has(key, Mark.PUT_BACK) ? Ground.PUT_BACK : Ground.TABLE))
-          .orElse(Ruling.undecided(Ground.OUTDATED));
+          .orElseGet(
+              () -> Ruling.undecided(hasChoice(key) ? Ground.SEVERAL_VALUES : Ground.OUTDATED));
     }
     Ruling compared = ofComparison(key);
     if (compared.decision().filter(each -> contradictsList(key, each.deletes())).isPresent()) {
@@ -77,6 +78,11 @@ public final class Decisions {
         .acceptance()
         .flatMap(ground -> key.servedBy(partition.sources()).map(each -> Ruling.of(each, ground)))
         .orElse(compared);
+  }
+
+  private static boolean hasChoice(SavedKey key) {
+    return key.values().size() > 1
+        && key.values().stream().anyMatch(each -> !each.isOutdated().orElse(false));
   }
 
   /** That stays true after the application has sent the key again. */
@@ -143,6 +149,9 @@ public final class Decisions {
     } else if (ofBackup.isPresent() && !ofBackup.equals(proven)) {
       return Ruling.undecided(Ground.BACKUP_AGAINST_PLAN);
     }
+    if (partition.acceptance().equals(Optional.of(Ground.ENTRIES))) {
+      return new Ruling(proven, Ground.ENTRIES);
+    }
     boolean isStated =
         ofBackup.isPresent() ? key.isStated() : partition.basis() == RepairScope.Basis.STATED;
     return new Ruling(proven, isStated ? Ground.STATEMENT : Ground.COMPARISON);
@@ -175,6 +184,13 @@ public final class Decisions {
     choose(key, onlyExists ? Optional.empty() : Optional.of(decision), false);
     store.set(key, Mark.TABLE_IS_CHECKED, standing == Standing.CHECKED);
     store.set(key, Mark.TABLE_IS_UNCHECKED, standing == Standing.UNCHECKED);
+  }
+
+  /** Takes a row that keeps a key and names none of its values. A value that is decided stays. */
+  void takeExisting(SavedKey key) {
+    if (of(key).decision().filter(each -> !each.deletes()).isEmpty()) {
+      choose(key, Optional.empty(), false);
+    }
   }
 
   public void putBack(SavedKey key, Decision decision) {

@@ -12,8 +12,9 @@ import org.logdiff.analysis.repair.Ruling.Ground;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Turns the decisions into one change, and says whether that change may be made. A script rebuilds
- * and writes only what {@link #release} has handed on (docs/internals/semantics.md, 5.9).
+ * Turns the decisions into one change, and says whether that change may be made. A script writes
+ * only what {@link #release} has handed on, and drops no replica without {@link #clear}
+ * (docs/internals/semantics.md, 5.9).
  */
 public final class Gate {
   /** Takes the lines of the change, one at a time. */
@@ -118,6 +119,27 @@ public final class Gate {
             change.ruling().decision().ifPresent(decision -> remember(change.key(), decision));
           }
         });
+  }
+
+  /**
+   * Whether a replica may be dropped. No proof is trusted so far that nothing need be saved.
+   *
+   * @param canFetch false if the script leaves the backup to the operator
+   */
+  public Clearance clear(Rebuild rebuild, boolean canFetch) {
+    ScopedPartition partition = decisions.scope().get(rebuild.partition());
+    if (rebuild.isSourceDamaged()) {
+      return Clearance.SOURCE_IS_DAMAGED;
+    } else if (partition != null && !routes.isDecided(partition)) {
+      return Clearance.CONTRADICTED;
+    } else if (!rebuild.backup().isEmpty()) {
+      return Clearance.IN_BACKUP;
+    } else if (rebuild.keepsDirectory()) {
+      return Clearance.DIRECTORY_IS_KEPT;
+    } else if (rebuild.areKeysSaved()) {
+      return Clearance.KEYS_ARE_SAVED;
+    }
+    return canFetch ? Clearance.NOT_SAVED : Clearance.COPIED_BY_HAND;
   }
 
   private void remember(SavedKey key, Decision decision) {

@@ -18,6 +18,8 @@ public record Ruling(Optional<Decision> decision, Ground ground) {
     APPLICATION,
     /** The answer none, which allows a rebuild and never a write. */
     SAMPLE,
+    /** The answer that no group or transactional id needs the entries that a rebuild removes. */
+    ENTRIES,
     NO_ANSWER,
     SEVERAL_VALUES,
     /** The key exists, but a later record had replaced the saved value. */

@@ -98,6 +98,13 @@ public final class TableCheck {
     keptRows += row.decision().deletes() ? 0 : 1;
   }
 
+  /** The same for a plain keep of a key with several values, as a lookup writes it. */
+  public void takeExisting(SavedKey key) {
+    decisions.takeExisting(key);
+    rows++;
+    keptRows++;
+  }
+
   /** A row whose key does not fit decides nothing, but the run must not go on against it. */
   public void passOver(SavedKey key, Decision decision, Path table, long line) throws BadInput {
     if (!decisions.of(key).decision().orElse(decision).equals(decision)) {

@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,6 +37,9 @@ public final class FilledTable {
   public static final String DECISION = "decision";
   public static final String PROPOSAL = "proposal";
   public static final String KEY = "key";
+
+  /** In {@link #ofThisRun}, for a key that is kept with any of its values. */
+  private static final Decision ANY_VALUE = new Decision(Integer.MAX_VALUE);
 
   private static final String ACCEPT = "accept";
   private static final Pattern PADDING =
@@ -271,6 +275,11 @@ public final class FilledTable {
       unfit++;
       return;
     }
+    if (words.equals(Decision.KEEP_WORD) && key.values().size() > 1) {
+      noteForThisRun(key, ANY_VALUE);
+      check.takeExisting(key);
+      return;
+    }
     if (decision.isEmpty()) {
       throw new BadInput(
           file.path(),
@@ -284,13 +293,7 @@ public final class FilledTable {
                   decisions.proposal(key).isPresent() ? ", " + ACCEPT : ""));
     }
     int number = key.number();
-    if (ofThisRun[number] != null && !ofThisRun[number].equals(decision.get())) {
-      throw new BadInput(
-          file.path(),
-          lineByKey[number],
-          "another table or sheet has another decision for key %s.".formatted(key.readable()));
-    }
-    ofThisRun[number] = decision.get();
+    noteForThisRun(key, decision.get());
     check.take(
         new TableCheck.Row(
             key,
@@ -299,6 +302,21 @@ public final class FilledTable {
             !accepted.get(number) && !words.equals(Decision.KEEP_WORD),
             accepted.get(number),
             keyCellOf(key)));
+  }
+
+  private void noteForThisRun(SavedKey key, Decision decision) throws BadInput {
+    Decision other = Objects.requireNonNullElse(ofThisRun[key.number()], decision);
+    boolean agrees =
+        other.equals(ANY_VALUE) || decision.equals(ANY_VALUE)
+            ? other.deletes() == decision.deletes()
+            : other.equals(decision);
+    if (!agrees) {
+      throw new BadInput(
+          file.path(),
+          lineByKey[key.number()],
+          "another table or sheet has another decision for key %s.".formatted(key.readable()));
+    }
+    ofThisRun[key.number()] = decision.equals(ANY_VALUE) ? other : decision;
   }
 
   private TableCheck.KeyCell keyCellOf(SavedKey key) {

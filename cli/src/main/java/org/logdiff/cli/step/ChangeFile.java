@@ -2,6 +2,7 @@ package org.logdiff.cli.step;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.commons.csv.CSVFormat;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Gate;
@@ -29,9 +30,14 @@ final class ChangeFile {
   private ChangeFile() {}
 
   static void write(Gate gate, Appendable out) throws IOException {
+    write(gate, UnaryOperator.identity(), out);
+  }
+
+  static void write(Gate gate, UnaryOperator<KeyChange> shown, Appendable out) throws IOException {
     Cells.writeHead(out, HEAD);
     gate.forEach(
-        change -> {
+        line -> {
+          KeyChange change = shown.apply(line);
           SavedKey key = change.key();
           if (change.ruling().decision().isPresent()) {
             String today =

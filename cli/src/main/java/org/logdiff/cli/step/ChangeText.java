@@ -201,8 +201,9 @@ final class ChangeText {
       case PUT_BACK -> "your --put-back";
       case APPLICATION -> "your answer about the application";
       case SAMPLE -> "the answer none about a sample";
+      case ENTRIES -> "the answer that none of these entries is in use";
       case NO_ANSWER -> "nobody has answered";
-      case SEVERAL_VALUES -> "a list cannot choose between several values";
+      case SEVERAL_VALUES -> "a list or a plain keep cannot choose between several values";
       case OUTDATED ->
           "the answer says that the key exists, but its saved value is outdated or was aborted";
       case LIST_AGAINST_TABLE -> "the list contradicts the table";

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.repair.AnswerStore;
 import org.logdiff.analysis.repair.BackupCheck;
 import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.Clearance;
 import org.logdiff.analysis.repair.Copies;
 import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.Gate;
@@ -29,6 +31,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.decide.Answers;
 import org.logdiff.cli.decide.FreshCopies;
 import org.logdiff.cli.decide.SavedFile;
+import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyArgument;
@@ -41,7 +44,7 @@ import picocli.CommandLine.Option;
 /**
  * The work on files that a plan's script hands to logdiff. It is not a command for users, and its
  * arguments are no promise to them. Status 1 means that the input was refused, and 3 that the step
- * needs {@code --copies}.
+ * needs fresh copies.
  */
 @Command(name = "logdiff")
 public final class ScriptStep extends ConsoleCommand {
@@ -50,7 +53,9 @@ public final class ScriptStep extends ConsoleCommand {
   private static final int REFUSED = 1;
   private static final int NEEDS_COPIES = 3;
 
-  @Option(names = OPTION, description = "runtime, check, select, decide, verify or tombstones.")
+  @Option(
+      names = OPTION,
+      description = "runtime, check, select, decide, rebuild, verify or tombstones.")
   private String task;
 
   @Option(names = "--saved", description = "The file of --disputed-keys.")
@@ -97,6 +102,18 @@ public final class ScriptStep extends ConsoleCommand {
   @Option(names = "--only", description = "A topic or a partition to which the work is limited.")
   private List<String> onlyNames = new ArrayList<>();
 
+  @Option(names = "--way", description = "How the replicas are dropped.")
+  private RebuildStep.Way way;
+
+  @Option(names = "--broker", description = "Whose replicas are dropped.")
+  private int broker;
+
+  @Option(names = "--to", description = "Gets the keys that a rebuild changes.")
+  private Path backupDirectory;
+
+  @Option(names = "--fetched", description = "The script has just tried to make a backup.")
+  private boolean hasFetched;
+
   @Mixin private SchemaOptions schemas;
 
   public ScriptStep(Console console) {
@@ -124,6 +141,9 @@ public final class ScriptStep extends ConsoleCommand {
         }
         case "verify" -> verify();
         case "decide" -> decide();
+        case "rebuild" -> {
+          return rebuild();
+        }
         case "tombstones" ->
             new TombstoneStep(work, decidedBy, this::say).run(copies(), copiesPath, hasJournal());
         default -> throw problem("this script is of another release of logdiff");
@@ -262,6 +282,31 @@ public final class ScriptStep extends ConsoleCommand {
         Files.write(Path.of(store + ".new"), decisions.store().bytes()),
         store.toAbsolutePath(),
         true);
+  }
+
+  private int rebuild() throws IOException {
+    DisputedKeysFile keysFile =
+        new DisputedKeysFile(
+            console.view(), console.brokerNames(), schemas.decoder(console, List.of()));
+    RebuildStep step = new RebuildStep(work, keysFile, way, broker);
+    if (!step.unsavedRows().isEmpty() && !cannotFetch && !hasFetched) {
+      Files.write(work.resolve("unsaved"), step.unsavedRows());
+      return NEEDS_COPIES;
+    }
+    RebuildResult result = step.run();
+    if (way == RebuildStep.Way.ASK) {
+      result.showFile(backupDirectory, this::say);
+      return 0;
+    }
+    Set<Clearance> clearances = result.showClearances(!cannotFetch, this::say);
+    if (clearances.stream().anyMatch(Clearance::isRefused)) {
+      return REFUSED;
+    }
+    result.showKeys(backupDirectory, this::say);
+    Files.writeString(
+        work.resolve("doubted"),
+        clearances.stream().anyMatch(Clearance::needsApproval) ? "true" : "");
+    return 0;
   }
 
   private boolean hasJournal() {

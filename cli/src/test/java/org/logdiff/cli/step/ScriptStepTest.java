@@ -152,13 +152,36 @@ class ScriptStepTest {
     assertSays(topic.answer(0, "a\nz\nm\norder\n"), "cannot choose between several values");
     assertSays(topic.blankTable(), "new,keep 1,on broker 2 (in an open transaction)", "old,keep 0");
     String row = "id,decision\n" + id("order");
-    assertSays(topic.answer(1, row + ",keep"), "keep 1, keep 0");
+    assertSays(topic.answer(1, row + ",keep 9"), "keep 1, keep 0");
     assertSays(topic.step(1, "decide", "--put-back=order"), id("order") + "@1");
     topic.step(0, "decide", "--put-back=order@1");
     assertEquals(Map.of("order", "new"), topic.decided());
     topic.answer(0, row + ",keep 0");
     assertEquals(Map.of("order", "old"), topic.decided());
     assertSays(verify(1), "broker 2 needs a rebuild");
+  }
+
+  @Test
+  void aPlainKeepOfSeveralValuesLeavesOnlyThatKeyUndecided() throws IOException {
+    topic.log.append("order", "old");
+    topic.log.appendInTransaction(7, "order", "new", 2);
+    topic.log.skipOffset();
+    topic.save(List.of("last"), List.of("gone"));
+    String row = "id,decision\n" + id("gone") + ",delete\n" + id("order");
+    topic.answer(0, row + ",delete");
+    assertSays(
+        topic.add(row + ",keep"), "cannot choose between several values", "1 key is undecided");
+    assertEquals(Map.of("gone", "delete"), topic.decided());
+    topic.add(row + ",keep 0");
+    topic.add(row + ",keep");
+    assertEquals(Map.of("gone", "delete", "order", "old"), topic.decided());
+
+    String keeps =
+        "--answer=" + Files.writeString(topic.saved.resolveSibling("keeps"), row + ",keep");
+    String deletes =
+        "--answer=" + Files.writeString(topic.saved.resolveSibling("deletes"), row + ",delete");
+    assertSays(topic.step(1, "decide", keeps, deletes), "has another decision");
+    assertSays(topic.step(1, "decide", deletes, keeps), "has another decision");
   }
 
   @Test

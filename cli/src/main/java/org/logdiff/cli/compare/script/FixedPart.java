@@ -19,7 +19,16 @@ import org.logdiff.cli.writer.WriterJar;
  * same in every script of one kind and release, so a site can review it once.
  */
 public enum FixedPart {
-  PLAN("state", "settings", "replicas", "postponed", "values", "decisions", "questions", "plan"),
+  PLAN(
+      "state",
+      "settings",
+      "replicas",
+      "postponed",
+      "values",
+      "decisions",
+      "gate",
+      "questions",
+      "plan"),
   REMEDY("remedy"),
   MISDIRECTED("misdirected", "remedy");
 

@@ -1,9 +1,13 @@
 package org.logdiff.cli.compare.script;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
@@ -19,11 +23,13 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.repair.RepairScope;
+import org.logdiff.analysis.repair.Ruling;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.cli.step.RebuildRow;
 import org.logdiff.format.Bytes;
 
 /** What decisions.sh and questions.sh need to know of a plan. */
@@ -47,8 +53,8 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
   }
 
   /**
-   * Whether the action needs the gate's word on a partition. Damage can hide keys, so there the
-   * backup has to do.
+   * Whether answers can decide the partition's keys. Damage can hide keys, and nobody may write to
+   * an internal topic, so those come to the gate only with their rebuild.
    */
   static boolean isGated(Action action, Assessment partition) {
     return GATED.contains(action.type())
@@ -105,6 +111,7 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
         "SAVES_DISPUTED_VALUES="
             + partitionsOf(ClusterAction.SAVE_DISPUTED_VALUES).anyMatch(KeyRows::needsSavedValues));
     script.table("key_partitions", gatedRows());
+    script.table("rebuilt_partitions", rebuiltRows());
     script.table(
         "sample_partitions",
         sampled().stream()
@@ -121,6 +128,38 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
         askedKeys()
             .map(key -> row(key.partition(), '"' + idOf(key) + '"', readable(key)))
             .toList());
+  }
+
+  /** As gate_rebuild takes them. */
+  private List<String> rebuiltRows() {
+    Set<Assessment> asked =
+        partitionsOf(ClusterAction.ASK_ABOUT_ENTRIES).collect(Collectors.toSet());
+    return Stream.of(ClusterAction.REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK)
+        .flatMap(this::partitionsOf)
+        .distinct()
+        .map(
+            each ->
+                row(each, new RebuildRow(groundOf(each, asked), copiesWithValues(each)).columns()))
+        .toList();
+  }
+
+  private static Ruling.Ground groundOf(Assessment partition, Set<Assessment> asked) {
+    if (asked.contains(partition)) {
+      return Ruling.Ground.ENTRIES;
+    }
+    return partition.restsOnStatement() ? Ruling.Ground.STATEMENT : Ruling.Ground.COMPARISON;
+  }
+
+  private static Map<Integer, Path> copiesWithValues(Assessment partition) {
+    Map<Integer, Path> copies = new HashMap<>();
+    for (AssessedReplica each : partition.replicas()) {
+      if (each.broker().nodeId() != null
+          && each.directory() != null
+          && partition.facts().copies().holding(each.directory()).isEmpty()) {
+        copies.put(each.broker().nodeId(), each.directory());
+      }
+    }
+    return copies;
   }
 
   /** For a run that only shows the steps. */

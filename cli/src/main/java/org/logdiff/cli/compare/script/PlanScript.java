@@ -22,6 +22,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Phase;
@@ -46,6 +47,8 @@ public final class PlanScript {
   private static final String SAVE_KEYS = "save_disputed_values";
   private static final String DECIDE_KEYS = "decide_keys";
   private static final String FINISH_KEYS = "finish_keys";
+  private static final Set<ActionType> MARKERS =
+      Set.of(ClusterAction.ABORT_TRANSACTION, ClusterAction.COMMIT_TRANSACTION);
 
   private final ToolJson tool;
   private final RunJson run;
@@ -234,7 +237,7 @@ public final class PlanScript {
         if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
           add(
               PlanWords.of(action).title() + bytes(action),
-              runnable.orElseGet(() -> byHand(action, script)));
+              runnable.or(() -> marker(action)).orElseGet(() -> byHand(action, script)));
         }
       }
       keyRows.sampled().stream()
@@ -256,6 +259,36 @@ public final class PlanScript {
       } else if (action.phase() == Phase.FINISH && has(DECIDE_KEYS)) {
         addOnce("Rebuild or write what else the answers need", FINISH_KEYS, keyRows::gatedRows);
       }
+    }
+
+    /** Only a partition's last marker can be expected to move its LSO. */
+    private Optional<Call> marker(Action action) {
+      if (!MARKERS.contains(action.type())) {
+        return Optional.empty();
+      }
+      List<Action> markers =
+          plan.actions().stream().filter(each -> MARKERS.contains(each.type())).toList();
+      Map<String, Long> lastStarts = new TreeMap<>();
+      for (int i = 0; i < markers.size(); i++) {
+        for (Target target : targetsOfTopics(markers.get(i))) {
+          if (i > markers.indexOf(action)) {
+            lastStarts.remove(target.partition());
+          } else {
+            target
+                .startOffsets()
+                .forEach(each -> lastStarts.merge(target.partition(), each, Math::max));
+          }
+        }
+      }
+      List<String> rows =
+          targetsOfTopics(action).stream()
+              .map(
+                  each ->
+                      partition(each.assessment())
+                          + " "
+                          + lastStarts.getOrDefault(each.partition(), -1L))
+              .toList();
+      return Optional.of(new Call("marker_by_hand", rows).with(script.lines(PlanWords.of(action))));
     }
 
     private void addOnce(String title, String function, Supplier<List<String>> rows) {
@@ -422,7 +455,9 @@ public final class PlanScript {
           case ASK_ABOUT_APPLICATIONS ->
               call("ask_about_application", action).with(KeyRows.entries(action)).with(text);
           case ASK_ABOUT_ENTRIES ->
-              call("ask_about_entries", action).with(KeyRows.entries(action)).with(text);
+              call("ask_about_entries", action, target -> ids(target.sources()))
+                  .with(KeyRows.entries(action))
+                  .with(text);
           case COMPARE -> call("compare", action).with(text);
           case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);
           case START_BROKER ->
@@ -451,6 +486,15 @@ public final class PlanScript {
     }
     if (action.phase() == Phase.APPLICATIONS) {
       return new Call("for_owners", script.lines(PlanWords.of(action)));
+    }
+    boolean isOnDisk = action.type() == ClusterAction.REBUILD_ON_DISK;
+    if (broker != null && (isOnDisk || action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)) {
+      return new Call(
+              "rebuild_by_hand " + (isOnDisk ? "MOVE " : "REASSIGN ") + broker,
+              targetsOfTopics(action).stream()
+                  .map(each -> partition(each.assessment()) + " " + ids(each.sources()))
+                  .toList())
+          .with(script.lines(PlanWords.of(action)));
     }
     // The last comparison accepts a replaced marker, so the operator must have checked it.
     String function =

@@ -162,6 +162,10 @@ final class ScriptText {
 
   /** A function that prints these rows. */
   void table(String name, Collection<String> rows) throws IOException {
+    if (rows.isEmpty()) {
+      line(name + "() { :; }");
+      return;
+    }
     line(name + "() {");
     rows("cat", rows);
     line("}");

@@ -59,18 +59,12 @@ ask_gate() {
   fi
 }
 
-# A yes that was waiting in a pipe was meant for another question.
 approve() {
-  local answer word=yes
   [ -s "$work/unapproved" ] || return 0
   [ -z "$approval" ] || say "The code $approval is that of another change."
   approval=$(<"$work/unapproved")
   say "This change needs an approval. Review its file. To approve it in a later run, add: --approve $approval"
-  if "$acts"; then
-    ! read -rt 0 <&3 || word=approve
-    ask 'Type yes to approve this change:'
-    [ "$answer" = "$word" ] || [ "$answer" = approve ] || stop 'the change is not approved, so nothing is rebuilt or written for it.'
-  fi
+  ! "$acts" || is_approved 'this change' || stop 'the change is not approved, so nothing is rebuilt or written for it.'
   ask_gate
   [ ! -s "$work/unapproved" ] || stop 'the change is no longer the one that was approved. Run this again.'
 }

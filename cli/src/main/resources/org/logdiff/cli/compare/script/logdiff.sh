@@ -33,6 +33,7 @@ back_up() {
   select_partitions "$1"
   backup=$(mktemp -d "$BACKUP_DIR/backup.XXXXXX") || return
   say "Fetching all replicas into $backup."
+  [ -z "${HAS_STEPS:-}" ] || mark_done "backup $backup" # only the script of a plan has a state
   run_logdiff collect --whole "${selection[@]}" --to "$backup" || return
   say "$backup" >"$work/backup"
   cp "$1" "$work/backed-up"

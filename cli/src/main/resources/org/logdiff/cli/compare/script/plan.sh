@@ -33,6 +33,24 @@ by_hand_while_paused() {
   by_hand
 }
 
+# Rows: TOPIC PARTITION OFFSET, which the LSO must pass. The tool's sixth column has the offset at
+# which a producer's open transaction begins, or None (TransactionsCommand, Kafka 4.4.0).
+marker_by_hand() {
+  local topic partition offset lso
+  by_hand_while_paused
+  while "$acts" && read -r topic partition offset; do
+    if ! try_kafka kafka-transactions describe-producers --topic "$topic" --partition "$partition" ||
+      ! tool_said CurrentTransactionStartOffset; then
+      show_failure "$work/out" "$work/err"
+      confirm "The script cannot see the open transactions of $topic-$partition. Does logdiff txns show that this one has ended?"
+      continue
+    fi
+    lso=$(awk '$6 ~ /^[0-9]+$/ { print $6 }' "$work/out" | sort -n | sed -n 1p)
+    ((${lso:-offset + 1} > offset)) ||
+      leave_out "this step for $topic-$partition, where an open transaction still holds the LSO at offset $lso. Look at it with logdiff txns, and run this again."
+  done <"$work/rows"
+}
+
 # start_by_hand BROKER: for a start that concerns the broker's own files, and no topic's ISR.
 start_by_hand() {
   remark

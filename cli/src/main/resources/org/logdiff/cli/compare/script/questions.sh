@@ -92,7 +92,7 @@ ask_about_application() {
   fi
 }
 
-# Rows: TOPIC PARTITION. The text names the groups and transactional ids.
+# Rows: TOPIC PARTITION SOURCES. The text names the groups and transactional ids.
 ask_about_entries() {
   local answer=
   remark
@@ -100,6 +100,7 @@ ask_about_entries() {
     say 'It would ask whether any of these is still in use, and rebuild only if none is.'
     return
   fi
+  gate_rebuild ASK "$work/rows"
   ask 'Is any of these groups or transactional ids still in use? Type none, or some if at least one is:'
   case $answer in
     none) mark_done "$step" ;;

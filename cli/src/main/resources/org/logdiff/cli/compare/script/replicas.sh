@@ -277,7 +277,8 @@ rebuild_by_reassignment() {
   check_copies_saved
   noted '[0-9][0-9a-z]*' | awk -v broker="$1" '$3 == broker' >"$work/built"
   except "$work/built" "$work/rows" >"$work/unbuilt"
-  total=$(awk 'END { print NR }' "$work/unbuilt")
+  gate_rebuild REASSIGN "$work/unbuilt" "$1"
+  total=$(count_lines "$work/unbuilt")
   for ((first = 1; first <= total; first += BATCH_PARTITIONS)); do
     ((total <= BATCH_PARTITIONS)) ||
       say "Batch $(((first - 1) / BATCH_PARTITIONS + 1)) of $(((total - 1) / BATCH_PARTITIONS + 1)):"
@@ -352,7 +353,7 @@ rebuild_on_disk() {
   local broker=$1 topic partition isr min_isr
   follow_routes "$broker" stopped
   if ! is_done "$step moved"; then
-    check_values_unchanged
+    gate_rebuild MOVE "$work/rows" "$broker"
     look "$work/rows"
     check_pause_holds
     while read -r topic partition _ _ isr min_isr _; do
@@ -386,6 +387,14 @@ rebuild() {
   else
     rebuild_on_disk "$1"
   fi
+}
+
+# rebuild_by_hand REASSIGN|MOVE BROKER. Rows: TOPIC PARTITION SOURCES, of which some are not known.
+rebuild_by_hand() {
+  [ ! -s "$work/rows" ] || follow_routes "$2" stopped
+  gate_rebuild "$1" "$work/rows" "$2"
+  awk '$3 != "-"' "$work/rows" | show_lists 'the leader must be one of the brokers' -
+  by_hand_while_paused
 }
 
 # is_moved LOG_DIRS: whether none of these log dirs has a partition of $work/rows.

@@ -18,6 +18,7 @@ pass_gate() {
   [ "$LOGDIFF" = none ] || has_logdiff || ! has_script_steps || LOGDIFF=own_logdiff
   partitions_in "$work/rows" >"$work/repaired"
   has_logdiff || cp "$work/rows" "$work/released"
+  has_logdiff || say 'Without logdiff, the script saves no values, writes no change file, and does not check the keys against the replicas.'
   if has_logdiff; then
     back_up "$work/repaired" || stop 'the backup is not complete, so no tombstone was written.'
     backup=$(<"$work/backup")

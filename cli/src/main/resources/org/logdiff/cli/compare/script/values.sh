@@ -120,7 +120,7 @@ save_disputed_values() {
   elif "$SAVES_DISPUTED_VALUES"; then
     save_values_by_hand
   else
-    say 'The script cannot fetch every replica, so only your own copies have the values that a rebuild removes.'
+    say 'The script cannot fetch every replica, so it saves no keys now. Each rebuild says what is saved of its replicas.'
     return
   fi
   say "$PLAN_ID $(cksum <"$saved_file") $saved_file" >>"$state/values"

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.script;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionBackground;
@@ -21,11 +22,27 @@ final class Compared {
   private Compared() {}
 
   static PartitionReport of(String topic, long end, long notListed, List<Finding> findings) {
+    return of(topic, end, notListed, findings, id -> true);
+  }
+
+  static PartitionReport of(
+      String topic, long end, long notListed, List<Finding> findings, IntPredicate isIdKnown) {
     List<ReplicaSummary> replicas = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
       replicas.add(
           new ReplicaSummary(
-              "kafka" + id, Path.of("copy"), id, 0L, end, end, end, 0L, 1, 3 << 20, 0, null));
+              "kafka" + id,
+              Path.of("copy"),
+              isIdKnown.test(id) ? id : null,
+              0L,
+              end,
+              end,
+              end,
+              0L,
+              1,
+              3 << 20,
+              0,
+              null));
     }
     return new PartitionReport(
             topic + "-0",

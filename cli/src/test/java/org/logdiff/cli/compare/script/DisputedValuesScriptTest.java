@@ -458,7 +458,12 @@ class DisputedValuesScriptTest {
         .ends(
             1, "    group billing", "Left out: the repair of __consumer_offsets-0", "still paused");
     assertFalse(cluster.changes.contains(REBUILD));
-    execute("none\n").ends(0, "is carried out");
+    String change = Files.readString(files("rebuild.*csv").get(0));
+    assertTrue(change.matches("(?s).*billing.*none of these entries is in use.*"), change);
+    execute("none\n")
+        .ends(0, "broker 2 is saved in", "--reset-offsets", "is carried out")
+        .never("--put-back");
+    assertTrue(Files.readString(files("rebuild.*jsonl").get(0)).contains("offset 0"));
     assertTrue(cluster.changes.contains(REBUILD));
     assertEquals(0, calls("kafka-run-class"));
   }

@@ -122,7 +122,8 @@ class PlanScriptTest {
     tools.run("script", "", "--execute").ends(2, "usage");
     answering("no\n").ends(1, "not confirmed", "Compaction is still paused");
     assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
-    answering("yes\n").ends(1, "It must cover foo-0", "not confirmed");
+    answering("yes\n")
+        .ends(1, "Only your own copies can undo", "It must cover foo-0", "not confirmed");
     assertEquals(ALL_CHANGES.subList(0, 5), cluster.changes);
   }
 
@@ -442,6 +443,19 @@ class PlanScriptTest {
     cluster.refusals.put(LOG_DIRS, TIMEOUT);
     answering("yes\n".repeat(4)).ends(1, "move these directories", "Start broker 2 now");
     assertEquals(List.of("configure foo"), cluster.changes);
+  }
+
+  @Test
+  void aRebuildThatIsLeftToTheOperatorPassesTheGateToo() throws Exception {
+    write(
+        "script",
+        Comparison.resultOf(
+                Reports.of(
+                    Compared.of("foo", 9, 0, lostTombstone("foo").findings(), id -> id == 2)))
+            .plan());
+    cluster.refusedOnce.put("--script-step rebuild", Answer.failed("refused"));
+    answering("yes\n".repeat(3)).ends(1, "the rebuild does not begin").never("out of the replicas");
+    execute().ends(1, "out of the replicas", "Have you done it?");
   }
 
   @Test

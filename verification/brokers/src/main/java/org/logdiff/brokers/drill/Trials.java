@@ -12,6 +12,7 @@ import org.logdiff.brokers.trial.BrokerLogsTrial;
 import org.logdiff.brokers.trial.CommitTrial;
 import org.logdiff.brokers.trial.FrameworksTrial;
 import org.logdiff.brokers.trial.FullDisk;
+import org.logdiff.brokers.trial.GatedRebuildsTrial;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
 import org.logdiff.brokers.trial.MaintenanceTrial;
@@ -63,6 +64,11 @@ final class Trials {
               "",
               "repairs three partitions by the commands that --plan prints",
               ShortRepairTrial::main),
+          new Trial(
+              "gated-rebuilds",
+              "",
+              "rebuilds an internal topic and two damaged replicas with the script, and checks what it has saved",
+              GatedRebuildsTrial::main),
           new Trial(
               "secured-repair",
               "[4.4.0] [3.9.1]",

@@ -226,6 +226,14 @@ public final class ProtocolMock implements AutoCloseable {
       endOffset = endOffset + 1;
     }
 
+    /** Changes a byte of the last value in one replica's batch, so that its checksum is wrong. */
+    public void damage(int node, long offset) {
+      ByteBuffer sound = log(node).get(offset).buffer();
+      ByteBuffer copy = ByteBuffer.allocate(sound.remaining()).put(sound).flip();
+      copy.array()[copy.limit() - 2] ^= 1;
+      log(node).put(offset, MemoryRecords.readableRecords(copy));
+    }
+
     public void remove(int node, long offset) {
       if (has(node, offset)) {
         log(node).remove(offset);

@@ -1,0 +1,190 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.compare.script.StandIns.SERVER;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.samples.Effort;
+
+/**
+ * The rebuilds of broker 2 whose keys no answer can decide, or whose backup fails, and markers by
+ * hand.
+ */
+@Tag(Effort.SLOW)
+class GatedRebuildTest {
+  private static final String FETCH = "logdiff collect";
+
+  @TempDir Path directory;
+  private MockIncident incident;
+  private StandIns tools;
+
+  @BeforeEach
+  void writeRecords() throws Exception {
+    incident = new MockIncident(directory);
+    tools = incident.tools;
+    List.of("a", "b", "c").forEach(key -> incident.produce(key, "value"));
+  }
+
+  @AfterEach
+  void stopBrokers() throws IOException {
+    incident.close();
+  }
+
+  @Test
+  void aValueThatOnlyADamagedReplicaHadCanBePutBack() throws Exception {
+    keepValueOnBroker2();
+    incident.log.damage(2, 1);
+    incident.compare("--away=2", "--no-unclean-election");
+    execute("yes\n").ends(0, "broker 2 is saved in", "cannot list every key").never("to approve");
+    assertPutBack();
+  }
+
+  @Test
+  void aSourceThatWasDamagedSinceThePlanIsNotCopied() throws Exception {
+    planForDamage();
+    incident.log.damage(1, 0);
+    execute("approve\n").ends(1, "would copy has a damaged batch");
+    assertFalse(isRebuilt());
+  }
+
+  @Test
+  void aWaitingYesDropsNoReplicaAfterAFailedBackup() throws Exception {
+    planForDamage();
+    incident.cluster.refusals.put(FETCH, Answer.failed("No space left on device"));
+    execute("yes\n".repeat(9)).ends(1, "has failed, and the rebuild deletes", "is not approved");
+    assertFalse(isRebuilt());
+    execute("approve\n").ends(0, "is carried out");
+    assertTrue(isRebuilt());
+  }
+
+  @Test
+  void aBackupThatWasCutShortSinceIsMadeAgainWithoutAQuestion() throws Exception {
+    planForDamage();
+    incident.cluster.refusedOnce.put("kafka-log-dirs", Answer.failed("Timed out"));
+    execute("").ends(1).never("No backup");
+    Files.writeString(file(".*/broker-2/foo-0/.*log"), "");
+    execute("").ends(0, "No backup of this script has", "broker 2 is saved in").never("Type ");
+  }
+
+  @Test
+  void withoutABackupTheKeysAreSavedFromTheEvidence() throws Exception {
+    keepValueOnBroker2();
+    planFromCopies();
+    incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
+    execute("yes\nyes\n").ends(0, "values in which it differed are saved", "your statement");
+    incident.cluster.refusals.clear();
+    assertPutBack();
+  }
+
+  @Test
+  void theKeysOfAStoppedBrokerAreSavedBeforeItsDirectoryIsMoved() throws Exception {
+    keepValueOnBroker2();
+    incident.log.setIsr(1, 3);
+    planFromCopies();
+    incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
+    incident.cluster.stopped.add(2);
+    incident.cluster.topic("foo").isr.remove(2);
+    execute("yes\nyes\n").ends(1, "keep the directory", "Is broker 2 stopped?").never("to approve");
+    assertTrue(Files.readString(file(".*/rebuild.*jsonl")).contains("precious"));
+  }
+
+  /** The plan's sources have missed an ABORT since, and serve a value that was never committed. */
+  @Test
+  void aBackupThatContradictsThePlanNeedsAnApproval() throws Exception {
+    planForDamage();
+    incident.log.reassign(List.of(1, 3));
+    incident.log.reassign(List.of(1, 2, 3));
+    incident.log.appendInTransaction(7, "ghost", "aborted");
+    incident.log.appendMarker(7, false, 2);
+    incident.log.appendInTransaction(7, "order", "paid");
+    incident.log.appendMarker(7, true);
+    execute("yes\n").ends(1, "may be the correct one", "foo-0 ghost", "is not approved");
+    assertTrue(Files.readString(file(".*/rebuild.*csv")).contains("ghost,aborted,aborted"));
+    assertFalse(isRebuilt());
+  }
+
+  @Test
+  void aMarkerByHandCountsOnlyIfTheLsoHasMoved() throws Exception {
+    String state = "--state=" + tools.file("state");
+    incident.log.appendInTransaction(7, "order", "paid");
+    incident.log.appendMarker(7, true, 1, 3);
+    incident.produce("later", "value");
+    incident.compare(state);
+    incident.log.reassign(List.of(2));
+    incident.log.reassign(List.of(2, 1, 3));
+    incident.compare(state);
+    incident.cluster.refusals.put("logdiff compare", Answer.of(""));
+    openTransactionAt("3");
+    execute("yes\n".repeat(3)).ends(1, "still holds the LSO at offset 3").never("is carried out");
+    incident.cluster.refusals.put("describe-producers", Answer.failed("Timed out"));
+    execute("yes\n").ends(1, "cannot see the open transactions");
+    openTransactionAt("12");
+    execute("yes\n").ends(0, "Have you done it?", "is carried out");
+  }
+
+  private void openTransactionAt(String offset) {
+    incident.cluster.refusals.put(
+        "describe-producers",
+        Answer.of(
+            "ProducerId\tProducerEpoch\tLatestCoordinatorEpoch\tLastSequence\tLastTimestamp\tCurrentTransactionStartOffset\t\n"
+                + "6 \t0 \t-1 \t0 \t1000 \tNone \t\n7 \t0 \t-1 \t0 \t1000 \t"
+                + offset
+                + " \t\n"));
+  }
+
+  private void keepValueOnBroker2() {
+    incident.append("only-here", "precious", 2);
+    incident.log.skipOffset();
+    incident.produce("last", "value");
+  }
+
+  private void planForDamage() {
+    incident.log.damage(2, 1);
+    incident.compare();
+  }
+
+  private void planFromCopies() {
+    String copies = directory.resolve("the copies").toString();
+    incident.logdiff(List.of("collect", "--whole", "--bootstrap-server", SERVER, "--to", copies));
+    incident.logdiff(
+        List.of(
+            copies, "--away=2", "--no-unclean-election", "--plan-script=" + tools.file("script")));
+  }
+
+  private void assertPutBack() throws Exception {
+    assertFalse(incident.servedBy(2).contains("only-here"));
+    assertTrue(Files.readString(file(".*/rebuild.*csv")).contains("only-here"));
+    String saved = file(".*/rebuild.*jsonl").toString();
+    tools
+        .run("script", "", "--execute", "--write-keys", saved, "--put-back", "only-here", SERVER)
+        .ends(0);
+    assertEquals("precious", incident.cluster.leaders.store("foo").get("only-here"));
+  }
+
+  private Path file(String pattern) throws IOException {
+    try (Stream<Path> files = Files.walk(tools.file(""))) {
+      return files.filter(each -> each.toString().matches(pattern)).findFirst().orElseThrow();
+    }
+  }
+
+  private boolean isRebuilt() {
+    return incident.cluster.changes.contains("reassign 1,3");
+  }
+
+  private Run execute(String typed) throws Exception {
+    return tools.run("script", typed, "--execute", SERVER);
+  }
+}
