@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,38 @@ class AlignmentLawTest {
     String counts = "outcomes of removed markers: %d of %d proven".formatted(proven, asked);
     System.out.println(counts);
     assertTrue(proven > 0.3 * asked, counts);
+  }
+
+  @Test
+  void theMarkerBeforeAGapIsNotThatOfATransactionWhoseSkipIsLogged() {
+    List<LoggedTransaction> sequence =
+        IntStream.range(0, 3)
+            .mapToObj(
+                index ->
+                    new LoggedTransaction(
+                        LoggedTransaction.Kind.REGISTERED,
+                        index,
+                        index < 2,
+                        0,
+                        0,
+                        0,
+                        LoggedTransaction.Protocol.OLDER,
+                        new LoggedTransaction.Times(
+                            0, 0, Time.EARLIEST, Time.LATEST, true, Long.MAX_VALUE)))
+            .toList();
+    TransactionAlignment alignment =
+        new TransactionAlignment(
+            sequence,
+            List.of(
+                new ProducerBatch(
+                    ProducerBatch.Type.COMMIT, (short) 0, 5, 5, 0, 0, 0, -1, true, true),
+                new ProducerBatch(
+                    ProducerBatch.Type.ABORT, (short) 0, 9, 9, 0, 0, 2, -1, true, true)),
+            LeaderChanges.UNKNOWN,
+            -1);
+
+    assertEquals(List.of(), alignment.vanishedAt(7, each -> false));
+    assertEquals(sequence.subList(1, 2), alignment.vanishedAt(7, each -> each.index() == 1));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.browse.TransactionBatches;
@@ -297,19 +298,24 @@ final class TransactionText {
 
   /** The only transaction whose markers the coordinator was writing at the time of this marker. */
   private Optional<CoordinatorTransaction> endedWithMarker(TransactionCoordinatorLog log) {
-    List<Long> times =
+    Optional<Item.LogRecord> marker =
         transaction.parts().stream()
             .flatMap(part -> part.marker().stream())
-            .map(marker -> marker.header().maxTimestamp())
-            .toList();
+            .filter(LogEntry::isRecord)
+            .map(entry -> (Item.LogRecord) entry.item())
+            .findFirst();
+    if (marker.isEmpty()) {
+      return Optional.empty();
+    }
+    // If the clocks differ, that can be another transaction, which must not suggest another
+    // outcome.
+    Optional<Boolean> isCommit =
+        marker.get().control().map(control -> control.type().commitsTransaction());
+    long markerMs = marker.get().batch().maxTimestamp();
     List<CoordinatorTransaction> matching =
         log.transactionsOf(transaction.producerId()).stream()
-            .filter(
-                each ->
-                    !times.isEmpty()
-                        && each.markerTime()
-                            .filter(time -> time.includes(times.get(0)))
-                            .isPresent())
+            .filter(each -> each.isCommit().equals(isCommit))
+            .filter(each -> each.markerTime().filter(time -> time.includes(markerMs)).isPresent())
             .toList();
     return matching.size() == 1 ? Optional.of(matching.get(0)) : Optional.empty();
   }

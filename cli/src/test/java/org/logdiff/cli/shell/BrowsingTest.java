@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -268,9 +270,29 @@ class BrowsingTest {
   }
 
   @Test
-  void theOutcomeOfALaterTransactionIsNotListed() {
-    String shown = out("lost-abort-marker-tv0-killed", "cd foo-0; finding 1 > /dev/null; txn");
+  void theOutcomeOfALaterTransactionIsNotListed() throws IOException {
+    Sample sample = Samples.named("lost-abort-marker-tv0-killed").copyTo(folder);
+    String commands = "cd foo-0; finding 1 > /dev/null; txn";
+    String whole = Sessions.run(sample.directory(), 3, commands).out();
+    assertTrue(whole.contains("PREPARE_ABORT") && !whole.contains("_COMMIT"), whole);
+
+    for (Path broker : sample.brokers()) {
+      keepLastBatch(broker.resolve("__transaction_state-1/00000000000000000000.log"));
+    }
+    String shown = Sessions.run(sample.directory(), 3, commands).out();
     assertTrue(shown.contains("__transaction_state-1@6") && !shown.contains("_COMMIT"), shown);
+  }
+
+  /** As compaction does to the entries of one transactional id. */
+  private static void keepLastBatch(Path log) throws IOException {
+    byte[] bytes = Files.readAllBytes(log);
+    int last = 0;
+    for (int at = 0;
+        at < bytes.length;
+        at += Long.BYTES + Integer.BYTES + ByteBuffer.wrap(bytes).getInt(at + Long.BYTES)) {
+      last = at;
+    }
+    Files.write(log, Arrays.copyOfRange(bytes, last, bytes.length));
   }
 
   @Test
