@@ -393,6 +393,26 @@ class LauncherIT {
   }
 
   @Test
+  void aComparisonOfManySmallPartitionsNeedsNoSecondCompiler() throws Exception {
+    Path logDir = folder.resolve("logs");
+    for (int p = 0; p < 600; p++) {
+      Files.createDirectories(logDir.resolve("foo-" + p));
+    }
+    String logs = logDir.toString();
+    assertFalse(usesSecondCompiler(logs));
+    assertFalse(usesSecondCompiler("compare", logs, "--plan"));
+    assertTrue(usesSecondCompiler(logs, "--json=report.json"));
+    assertTrue(usesSecondCompiler("risk", logs));
+
+    // A compressed file counts 16 times, so these are just above 512 MiB, and well above.
+    Path segment = logDir.resolve("foo-0/" + "0".repeat(20) + ".log.gz");
+    Files.write(segment, new byte[(32 << 20) + (128 << 10)]);
+    assertFalse(usesSecondCompiler(logs));
+    Files.write(segment, new byte[40 << 20]);
+    assertTrue(usesSecondCompiler(logs));
+  }
+
+  @Test
   void largeTextLogsGetTheSecondCompiler() throws Exception {
     Path log = Files.write(folder.resolve("server.log.gz"), new byte[100]);
     assertFalse(usesSecondCompiler("--broker-logs", log.toString()));
