@@ -29,7 +29,7 @@ public final class GatedRebuildsTrial {
   private static final List<TopicPartition> DAMAGED = List.of(Stage.FOO_0, TORN);
   private static final Map<String, String> VALUES =
       Map.of("a", "first", "b", "second", "c", "third");
-  private static final int LENGTH_POSITION = 8;
+  private static final int LAST_OFFSET_DELTA_POSITION = 23;
   private static final int VALUE_POSITION = 70;
 
   private final Stage stage;
@@ -115,7 +115,7 @@ public final class GatedRebuildsTrial {
   }
 
   private void repairWithoutBackup() throws Exception {
-    overwrite(TORN, LENGTH_POSITION);
+    overwrite(TORN, LAST_OFFSET_DELTA_POSITION);
     plan("-t torn");
     tools.start("yes yes | bash plan.sh --execute").ends(1, "the rebuild is not approved");
     tools.start("\"$LOGDIFF\" check kafka2 -p torn-0").ends(1, "");
