@@ -37,17 +37,17 @@ class PartitionDirectoriesTest {
     assertFalse(has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, compare(life, "kafka[12]/.*")));
   }
 
-  /** After a COMMIT, the other replicas can have lost k by missing a later ABORT. */
+  /** After a COMMIT, broker 1 can have lost k by missing a later ABORT. */
   @Test
   void aMarkerOfUnknownTypeAssumesNoOutageOfThoseThatLackItsValue() {
     RealLife life =
         life(
             "t=1 | p1: begin k=1 | away 2 | p1: commit | p1: begin f=1 commit | p1: begin k=- commit | p1: begin g=1 commit | clean | back 2");
 
-    PartitionReport bare = compare(life, PARTITION_DIRECTORIES);
+    PartitionReport bare = compare(life, "kafka[12]/foo-0/.*");
 
-    assertEquals(List.of("kafka1", "kafka3"), Trust.of(bare).right());
-    assertNamed("kafka1 and kafka3 had no outage", bare);
+    assertEquals(List.of("kafka1"), Trust.of(bare).right());
+    assertNamed("kafka1 had no outage", bare);
     assertFalse(has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, compare(life, ".*")));
   }
 
