@@ -127,9 +127,20 @@ final class TransactionIndexCheck implements BatchCheck {
     Numbered entry = open.remove(batch.baseOffset());
     if (entry != null) {
       judge(entry, batch, producer, isSure, before);
-    } else if (isSure) {
+    } else if (isSure && !mayStillBeIndexed(batch)) {
       missing.add(new Missing(batch, producer.openFirstOffset()));
     }
+  }
+
+  /**
+   * {@code UnifiedLog.append} writes the marker first, so a kill or a copy can come before the
+   * entry. Log recovery builds the index again.
+   */
+  private boolean mayStillBeIndexed(WalkedBatch abort) {
+    return open.isEmpty()
+        && !replica.lastStop().wasClean().orElse(true)
+        && abort.baseOffset() >= replica.highWatermark().orElse(Long.MAX_VALUE)
+        && abort.baseOffset() >= replica.segments().get(replica.segments().size() - 1).baseOffset();
   }
 
   private void judge(

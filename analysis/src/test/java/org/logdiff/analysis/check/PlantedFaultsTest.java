@@ -213,6 +213,25 @@ class PlantedFaultsTest {
         onReplica2("p1: begin a | away 2 | p1: abort | clean 1 3 | back 2 from 1"));
   }
 
+  @Test
+  void aKillBetweenAnAbortAndItsEntryIsNoFault() throws IOException {
+    try (RamDirectory directory = new RamDirectory()) {
+      Path logDir =
+          ReplicaWriter.write(
+              History.history("p1: begin a=1 abort | kill 2").replay().replica(2),
+              directory.path());
+      Files.write(indexes(logDir.resolve(PARTITION)).get(0), new byte[0]);
+      Path checkpoint = logDir.resolve("replication-offset-checkpoint");
+
+      Files.writeString(checkpoint, "0\n1\nfoo 0 1\n");
+      assertEquals(List.of(), CheckedReplica.texts(logDir, PARTITION));
+      Files.writeString(checkpoint, "0\n1\nfoo 0 2\n");
+      assertEquals(
+          List.of("transaction-index-missing-entry at 1 of producer 1000"),
+          CheckedReplica.texts(logDir, PARTITION));
+    }
+  }
+
   private static List<String> onReplica2(String history) {
     Aftermath aftermath = History.history(history).replay();
     try (RamDirectory directory = new RamDirectory()) {
