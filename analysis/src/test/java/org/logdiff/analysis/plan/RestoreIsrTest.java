@@ -1,5 +1,6 @@
 package org.logdiff.analysis.plan;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.analysis.assess.StatedPartition.finding;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.FindingKind;
 
 /**
@@ -21,16 +23,32 @@ class RestoreIsrTest {
     assertFalse(stepsAwaiting(2).contains(Note.RESTORE_ISR));
   }
 
+  @Test
+  void producersAreStoppedBeforeAPartitionGetsALeaderAgain() {
+    for (List<Integer> isr : List.of(List.<Integer>of(), List.of(1))) {
+      assertEquals(
+          isr.isEmpty(),
+          actionsAwaiting(3, isr).stream()
+              .anyMatch(
+                  each ->
+                      PlanWords.of(each)
+                          .title()
+                          .matches(".*producers stopped.* Bring broker 3 .*")));
+    }
+  }
+
   private static List<ActionType> stepsAwaiting(int nodeId) {
+    return actionsAwaiting(nodeId, List.of(1)).stream().map(Action::type).toList();
+  }
+
+  private static List<Action> actionsAwaiting(int nodeId, List<Integer> isr) {
     Detail waiting =
         Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.WAITS_FOR_ISR)
-            .withShortIsrs(List.of(new ShortIsr(null, List.of(1), List.of(nodeId), 2, null)));
+            .withShortIsrs(List.of(new ShortIsr(null, isr, List.of(nodeId), 2, null)));
     StatedPartition partition =
         new StatedPartition(
             finding(FindingKind.LOG_START_BEYOND_LOG_END, "k2"),
             finding(FindingKind.OPEN_ON_ALL_REPLICAS, null).producerId(7L).detail(waiting));
-    return Planner.of(List.of(Planner.resultOf(partition.assess().facts()))).actions().stream()
-        .map(Action::type)
-        .toList();
+    return Planner.of(List.of(Planner.resultOf(partition.assess().facts()))).actions();
   }
 }

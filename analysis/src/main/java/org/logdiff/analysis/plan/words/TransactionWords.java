@@ -146,8 +146,15 @@ record TransactionWords(Subject subject) {
             .map(each -> each.getValue().inWords(each.getKey()))
             .toList();
     boolean isOne = awaited.size() == 1;
+    // A producer writes again as soon as a leader is back, and its next marker cannot be undone.
+    boolean mayBeSkipped =
+        byPartition.values().stream()
+            .anyMatch(each -> each.statePartition() == null && each.isr().isEmpty());
     return new AdviceBuilder(
-            "Bring "
+            (mayBeSkipped
+                    ? "With Kafka 4.3 or 4.4, keep the transactions' producers stopped until logdiff txns shows no skipped marker. "
+                    : "")
+                + "Bring "
                 + ShortIsr.brokers(awaited)
                 + " back into the ISR of "
                 + Subject.few(List.copyOf(byPartition.keySet()), "partitions")
