@@ -122,7 +122,7 @@ final class ChangeText {
     }
     if (tombstones + values > 0) {
       out.accept(
-          "That takes %s and %s, which consumers see as new events."
+          "That takes at most %s and %s, which consumers see as new events."
               .formatted(
                   Phrases.count(tombstones, "tombstone", "tombstones"),
                   Phrases.count(values, "value", "values")));
