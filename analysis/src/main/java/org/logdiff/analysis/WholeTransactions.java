@@ -131,7 +131,7 @@ public final class WholeTransactions {
                   .flatMap(entry -> entry.partitions().stream())
                   .collect(Collectors.toSet()),
               digest.protocol2From(producerId),
-              partition -> coordinator.sequenceOf(producerId, partition),
+              coordinator,
               comparison)
           .ifPresentOrElse(
               all::addAll,

@@ -13,9 +13,9 @@ import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.Match;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.witness.alignment.TransactionAlignment;
 import org.logdiff.format.TopicPartition;
 
@@ -95,9 +95,7 @@ public record LostOnAllJudge(
   private long copiedUpToOffset(InterruptedData data) {
     long copiedMs = log.currentAsOfMs(data.producerId());
     return LongStream.concat(
-            data.batches().stream()
-                .filter(each -> !each.isData() && each.lastMs() <= copiedMs)
-                .mapToLong(ProducerBatch::lastOffset),
+            LongStream.of(ClockSkew.lastMarkerBy(copiedMs, data.batches())),
             data.stretches().stream()
                 .filter(
                     each ->

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -57,6 +56,7 @@ final class SharedEpoch {
   private final Map<Integer, Group> byIndex = new HashMap<>();
   private final NavigableMap<Long, Group> byEnd = new TreeMap<>();
   private final Map<TopicPartition, NavigableMap<Long, Group>> byOffset = new HashMap<>();
+  private final Map<Object, Group> unmarked = new HashMap<>();
 
   SharedEpoch(
       List<Trace> traces, TraceOwners owners, Function<Trace, Optional<LostMarker>> lostMarkerOf) {
@@ -68,17 +68,12 @@ final class SharedEpoch {
         .sorted(Comparator.comparingLong(this::endMs).thenComparing(each -> !each.isAdjacent()))
         .forEachOrdered(trace -> ofOwnMarker.put(trace, addMarker(trace)));
     Group open = new Group(null, Optional.empty(), Long.MAX_VALUE);
-    Map<LostMarker, Group> withoutMarker = new LinkedHashMap<>();
+
     for (Trace trace : traces) {
       Optional<LostMarker> loss = lostMarkerOf.apply(trace);
       Group group =
           loss.isPresent()
-              ? ofLostMarker(trace, loss.get())
-                  .orElseGet(
-                      () ->
-                          withoutMarker.computeIfAbsent(
-                              loss.get(),
-                              any -> new Group(null, Optional.empty(), trace.data().lastMs())))
+              ? ofLostMarker(trace, loss.get()).orElseGet(() -> withoutMarker(trace, loss.get()))
               : ofOwner(trace)
                   .filter(any -> !trace.isAdjacent())
                   .or(() -> Optional.ofNullable(ofOwnMarker.get(trace)))
@@ -86,7 +81,7 @@ final class SharedEpoch {
                   .orElse(open);
       group.traces.add(trace);
     }
-    groups.addAll(withoutMarker.values());
+
     groups.add(open);
   }
 
@@ -138,6 +133,25 @@ final class SharedEpoch {
     group.index.ifPresent(index -> byIndex.put(index, group));
     byEnd.putIfAbsent(group.marker.timestampMs(), group);
     return group;
+  }
+
+  /** One transaction can have lost its markers in several partitions. */
+  private Group withoutMarker(Trace trace, LostMarker loss) {
+    Optional<Integer> index =
+        owners
+            .ofData(trace)
+            .filter(
+                owner ->
+                    loss.isCertain()
+                        && loss.isCommit().equals(Optional.ofNullable(owner.isCommit())))
+            .map(LoggedTransaction::index);
+    return unmarked.computeIfAbsent(
+        index.isPresent() ? index : loss,
+        any -> {
+          Group group = new Group(null, index, trace.data().lastMs());
+          groups.add(group);
+          return group;
+        });
   }
 
   private NavigableMap<Long, Group> markersOf(Trace trace) {

@@ -19,7 +19,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -190,14 +190,13 @@ public final class Siblings {
    *
    * @param named partitions that are read whatever their snapshots say
    * @param protocol2From the first epoch at which the coordinator saw it use transaction protocol 2
-   * @param sequences the coordinator's transactions in a partition
    * @param comparison finds the lost markers of the partitions that the producer has written to
    */
   public synchronized Optional<List<WholeTransaction>> transactionsOf(
       long producerId,
       Set<TopicPartition> named,
       int protocol2From,
-      Function<TopicPartition, List<LoggedTransaction>> sequences,
+      TransactionCoordinatorLog log,
       Function<Set<TopicPartition>, List<LostMarker>> comparison) {
     List<Trace> found = new ArrayList<>();
     traces.find(
@@ -218,7 +217,12 @@ public final class Siblings {
     Set<TopicPartition> written = new TreeSet<>(named);
     found.forEach(trace -> written.add(trace.partition()));
     return Optional.of(
-        new TraceGroups(producerId, comparison.apply(written), sequences).of(found, protocol2From));
+        new TraceGroups(
+                producerId,
+                comparison.apply(written),
+                partition -> log.sequenceOf(producerId, partition),
+                log.currentAsOfMs(producerId))
+            .of(found, protocol2From));
   }
 
   /** Of log dirs that go by their own names. */

@@ -27,6 +27,7 @@ final class TraceGroups {
   private final List<LostMarker> lost;
 
   private final Function<TopicPartition, List<LoggedTransaction>> sequences;
+  private final long copiedMs;
 
   /** Null until an epoch has several transactions. */
   private TraceOwners owners;
@@ -34,7 +35,9 @@ final class TraceGroups {
   TraceGroups(
       long producerId,
       List<LostMarker> lost,
-      Function<TopicPartition, List<LoggedTransaction>> sequences) {
+      Function<TopicPartition, List<LoggedTransaction>> sequences,
+      long copiedMs) {
+    this.copiedMs = copiedMs;
     this.sequences = sequences;
     this.producerId = producerId;
     this.lost = lost.stream().filter(each -> each.mayBeOf(producerId)).toList();
@@ -88,7 +91,7 @@ final class TraceGroups {
                     false,
                     alike));
           } else {
-            owners = owners == null ? new TraceOwners(traces, sequences) : owners;
+            owners = owners == null ? new TraceOwners(traces, sequences, copiedMs) : owners;
             SharedEpoch shared = new SharedEpoch(alike, owners, this::lostMarkerOf);
             shared
                 .groups()

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.analysis.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
@@ -34,8 +35,12 @@ final class TraceOwners {
 
   /**
    * @param traces those of each replica by offset
+   * @param copiedMs up to when the coordinator's log is known
    */
-  TraceOwners(List<Trace> traces, Function<TopicPartition, List<LoggedTransaction>> sequences) {
+  TraceOwners(
+      List<Trace> traces,
+      Function<TopicPartition, List<LoggedTransaction>> sequences,
+      long copiedMs) {
     Map<List<Object>, List<Trace>> byReplica =
         traces.stream()
             .collect(
@@ -63,14 +68,18 @@ final class TraceOwners {
       if (!budget.isSpent()) {
         List<LoggedTransaction> sequence = sequences.apply(block.partition);
         budget.spend(block.batches, sequence);
-        align(block, sequence);
+        align(block, sequence, copiedMs);
       }
     }
   }
 
-  private void align(Block block, List<LoggedTransaction> sequence) {
+  private void align(Block block, List<LoggedTransaction> sequence, long copiedMs) {
     TransactionAlignment alignment =
-        new TransactionAlignment(sequence, block.batches, LeaderChanges.UNKNOWN, -1);
+        new TransactionAlignment(
+            sequence,
+            block.batches,
+            LeaderChanges.UNKNOWN,
+            ClockSkew.lastMarkerBy(copiedMs, block.batches));
     for (int index = 0; index < block.batches.size(); index++) {
       ProducerBatch batch = block.batches.get(index);
       alignment

@@ -89,6 +89,15 @@ public record ClockSkew(long leastMs, long mostMs) {
     return Math.abs(likeliestMs()) <= CLOSE_MS;
   }
 
+  /** The offset of the last marker that seems no later than a time of the coordinator; or -1. */
+  public static long lastMarkerBy(long coordinatorMs, List<ProducerBatch> batches) {
+    return batches.stream()
+        .filter(each -> !each.isData() && each.lastMs() <= coordinatorMs)
+        .mapToLong(ProducerBatch::lastOffset)
+        .max()
+        .orElse(-1);
+  }
+
   /** Whether a transaction can have been open both before and after a time without a leader. */
   public static boolean mayOutlast(LoggedTransaction transaction, long leaderlessMs) {
     return transaction.times().lifetimeMs() >= leaderlessMs - METADATA_DELAY_MS;

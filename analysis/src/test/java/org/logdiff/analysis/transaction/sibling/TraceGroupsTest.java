@@ -10,7 +10,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.MarkerCertainty;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
@@ -50,8 +54,38 @@ class TraceGroupsTest {
     }
   }
 
+  @Test
+  void markersThatOneTransactionLostInSeveralPartitionsCountOnce() {
+    write(new Random(1), false);
+    Lack lack = sequence.get(TRANSACTIONS - 1).isCommit() ? Lack.COMMIT : Lack.ABORT;
+    List<LostMarker> lost = new ArrayList<>();
+    for (int last = TRANSACTIONS - 1; last < traces.size(); last += TRANSACTIONS) {
+      Trace ended = traces.get(last);
+      traces.set(last, new Trace(ended.partition(), ended.broker(), ended.data(), null, false));
+      lost.add(
+          new LostMarker(
+              ended.partition().toString(),
+              ended.broker(),
+              FindingKind.MARKER_LOST_ON_ALL_REPLICAS,
+              lack,
+              MarkerCertainty.onAllReplicas(lack),
+              1L,
+              null,
+              ended.data().offsets(),
+              null,
+              "",
+              "",
+              ""));
+    }
+    List<WholeTransaction> all =
+        new TraceGroups(1, lost, partition -> sequence, -1).of(traces, Integer.MAX_VALUE);
+
+    assertEquals(TRANSACTIONS, all.size());
+    assertEquals(1, all.stream().filter(WholeTransaction::holdsInPart).count());
+  }
+
   private List<WholeTransaction> grouped(List<LoggedTransaction> logged) {
-    return new TraceGroups(1, List.of(), partition -> logged).of(traces, Integer.MAX_VALUE);
+    return new TraceGroups(1, List.of(), partition -> logged, -1).of(traces, Integer.MAX_VALUE);
   }
 
   private void assertTrueToProducer(WholeTransaction whole) {
