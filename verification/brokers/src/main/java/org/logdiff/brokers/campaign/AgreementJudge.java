@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.brokers.cluster.Cluster;
@@ -133,10 +134,14 @@ public record AgreementJudge(
         has(less, "inconsistent")
             && (!has(more, "inconsistent")
                 || (namesCorrectReplica(less) && !namesCorrectReplica(more)));
-    if (isWeaker
-        && has(more, "inconsistent")
-        && errors(less)
-            .anyMatch(each -> deniesOutageThatHappened(each) || deniesSharedLoss(each, more))) {
+    Predicate<JsonNode> isRefuted =
+        each -> deniesOutageThatHappened(each) || deniesSharedLoss(each, more);
+    // An error that rests on nothing refuted must stay an error.
+    boolean keepsOtherErrors =
+        has(more, "inconsistent")
+            || (has(more, "undetermined")
+                && errors(less).allMatch(isRefuted.or(each -> namesRecordedRival(each, more))));
+    if (isWeaker && keepsOtherErrors && errors(less).anyMatch(isRefuted)) {
       return Outcome.NAMED_ASSUMPTION_IS_REFUTED;
     }
     return isWeaker ? Outcome.WEAKER_WITH_MORE_EVIDENCE : Outcome.NO_WEAKER;
