@@ -233,7 +233,8 @@ public final class SecuredRepairTrial {
   }
 
   private void secondRound() throws Exception {
-    logdiff("-t ledger -t accounts --plan-script second.sh" + STATEMENT)
+    // A full first screen leaves out the command, which must wait for the rebuild.
+    logdiff("-t ledger -t accounts --plan --plan-script second.sh" + STATEMENT)
         .ends(1, "--add-config max.compaction.lag.ms=86400000,min.compaction.lag.ms=60000");
     pass("a comparison finds the pause in force, and prints the command with the earlier lags");
 
