@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * What the runs on one saved file remember. Each column has a byte for each saved key. Release
- * 0.6.0 stored only the first column.
+ * 0.6.0 stored only the first column, and a later one all but the reversals.
  */
 public final class AnswerStore {
   /** A byte is 0 without a decision, and otherwise {@link Decision#valueIndex} plus this. */
@@ -14,7 +14,8 @@ public final class AnswerStore {
   private static final int CHOSEN = 0;
   private static final int RELEASED = 1;
   private static final int MARKS = 2;
-  private static final int COLUMNS = 4;
+  private static final int REVERSALS = 4;
+  private static final int COLUMNS = 5;
 
   /** The ordinals are stored as bits. */
   enum Mark {
@@ -50,7 +51,9 @@ public final class AnswerStore {
   }
 
   public static boolean fits(int size, byte[] stored) {
-    return stored.length == size || stored.length == COLUMNS * size;
+    return stored.length == size
+        || stored.length == REVERSALS * size
+        || stored.length == COLUMNS * size;
   }
 
   public byte[] bytes() {
@@ -71,7 +74,18 @@ public final class AnswerStore {
     return get(RELEASED, key);
   }
 
+  /** Whether another decision was the last to pass the gate. */
+  boolean isReversedBy(SavedKey key, Decision decision) {
+    return !released(key).orElse(decision).equals(decision);
+  }
+
+  /** How often the key is reversed once this decision has passed. Passing leaves that the same. */
+  byte reversalsWith(SavedKey key, Decision decision) {
+    return (byte) (bytes[REVERSALS * size + key.number()] + (isReversedBy(key, decision) ? 1 : 0));
+  }
+
   void release(SavedKey key, Decision decision) {
+    bytes[REVERSALS * size + key.number()] = reversalsWith(key, decision);
     bytes[RELEASED * size + key.number()] = (byte) (decision.valueIndex() + BIAS);
   }
 

@@ -73,14 +73,15 @@ public final class Gate {
     return restsOnLogs;
   }
 
-  /** Whether the change has a decision that has not passed the gate before. */
+  /** Whether the change has a decision or a write that has not passed the gate before. */
   public boolean hasNews() {
     return hasNews;
   }
 
   /**
-   * Names the decisions. It stays the same while producers write, so that an approval can take
-   * days.
+   * Names the decisions, and the earlier changes that they reverse. It stays the same while
+   * producers write, so that an approval can take days, and while the change is made, so that a run
+   * can be resumed.
    */
   public String code() {
     return "%012x".formatted((digest ^ (request.writesAll() ? -1L : 0L)) >>> 16);
@@ -159,6 +160,9 @@ public final class Gate {
         ruling,
         today,
         means,
+        means == Means.WRITE
+            && today.equals(ruling.decision())
+            && logs.filter(each -> each.hasNewerRecord(key)).isPresent(),
         ruling
             .decision()
             .filter(any -> means != Means.SUPERSEDED)
@@ -213,7 +217,7 @@ public final class Gate {
     if (ruling.isOfOwners() && proposal.isPresent() && !proposal.get().equals(decision)) {
       return decisions.isProven(key) ? Concern.AGAINST_PROOF : Concern.AGAINST_PROPOSAL;
     } else if (ruling.isOfOwners()
-        && (!store.released(key).orElse(decision).equals(decision)
+        && (store.isReversedBy(key, decision)
             || (decision.deletes() && store.has(key, Mark.ONCE_KEPT)))) {
       return Concern.AGAINST_EARLIER_CHANGE;
     } else if (means == Means.WRITE
@@ -257,19 +261,21 @@ public final class Gate {
     boolean mayBeDeleted = concern == Concern.MAY_BE_DELETED_SINCE;
     // The question about an application comes after the approval, and must not change the code.
     if (ruling.ground() != Ground.APPLICATION || isWritten) {
+      byte reversals = store.reversalsWith(key, decision);
       digest +=
           SavedIndex.hash(
                   SavedIndex.name(key.partitionName(), key.key())
                       + " "
                       + decision.digest(key)
-                      + mayBeDeleted)
+                      + mayBeDeleted
+                      + (reversals == 0 ? "" : " " + reversals))
               .low();
     }
     if (isWritten || change.means() == Means.REBUILD) {
       boolean isNew =
           !store.released(key).equals(ruling.decision())
               || (concern == Concern.PARTITIONS_ADDED && !store.has(key, Mark.WRITTEN));
-      hasNews |= isNew;
+      hasNews |= isNew || (isWritten && !store.has(key, Mark.WRITTEN));
       hasNewAnswers |= isNew && ruling.isOfOwners();
       needsApproval |=
           mayBeDeleted

@@ -6,10 +6,16 @@ import java.util.Optional;
  * One line of a change.
  *
  * @param today what the leader serves; empty if that is a newer value, or is not known
+ * @param isAlreadyWritten whether the record to write is in the log, so that the writer skips it
  * @param concern why a person should look at this line
  */
 public record KeyChange(
-    SavedKey key, Ruling ruling, Optional<Decision> today, Means means, Optional<Concern> concern) {
+    SavedKey key,
+    Ruling ruling,
+    Optional<Decision> today,
+    Means means,
+    boolean isAlreadyWritten,
+    Optional<Concern> concern) {
   /** How the key gets what was decided. */
   public enum Means {
     /** The replicas that lack the decided record are rebuilt, which sends no event. */

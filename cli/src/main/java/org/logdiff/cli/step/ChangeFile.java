@@ -54,7 +54,9 @@ final class ChangeFile {
                 change.means() == KeyChange.Means.SUPERSEDED
                     ? today
                     : value(key, change.ruling().decision().get()),
-                means(change.means()),
+                change.isAlreadyWritten()
+                    ? "nothing: the record is already written"
+                    : means(change.means()),
                 ChangeText.words(change.ruling().ground()),
                 change.concern().map(ChangeText::words).orElse(""));
           }

@@ -57,6 +57,7 @@ final class ChangeText {
   private long kept;
   private long deleted;
   private long superseded;
+  private long alreadyWritten;
   private long tombstones;
   private long values;
   private boolean lacksHeaders;
@@ -67,13 +68,14 @@ final class ChangeText {
     if (change.means() == Means.SUPERSEDED) {
       superseded++;
     } else if (decision != null) {
-      change
-          .concern()
-          .map(each -> concerns.computeIfAbsent(each, any -> new Group()))
-          .orElse(others)
-          .add(change);
+      if (change.concern().isPresent()) {
+        concerns.computeIfAbsent(change.concern().get(), any -> new Group()).add(change);
+      } else if (!change.isAlreadyWritten()) {
+        others.add(change);
+      }
+      alreadyWritten += change.isAlreadyWritten() ? 1 : 0;
       deciders.merge(ground, 1L, Long::sum);
-      int written = change.means() == Means.WRITE ? 1 : 0;
+      int written = change.means() == Means.WRITE && !change.isAlreadyWritten() ? 1 : 0;
       if (decision.deletes()) {
         deleted++;
         tombstones += written;
@@ -121,11 +123,16 @@ final class ChangeText {
       others.examples.forEach(out);
     }
     if (tombstones + values > 0) {
+      // The writer still skips a key whose newer record turns out to be a producer's.
       out.accept(
           "That takes at most %s and %s, which consumers see as new events."
               .formatted(
                   Phrases.count(tombstones, "tombstone", "tombstones"),
                   Phrases.count(values, "value", "values")));
+    }
+    if (alreadyWritten > 0) {
+      out.accept(
+          Phrases.count(alreadyWritten, "key is", "keys are") + " already written as decided.");
     }
     if (superseded > 0) {
       out.accept(

@@ -91,7 +91,7 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
           Ruling copied =
               new Ruling(key.servedBy(sources.get(key.partitionName())), change.ruling().ground());
           return new KeyChange(
-              key, copied, change.today(), KeyChange.Means.REBUILD, change.concern());
+              key, copied, change.today(), KeyChange.Means.REBUILD, false, change.concern());
         },
         out);
   }

@@ -81,7 +81,8 @@ public final class ScriptStep extends ConsoleCommand {
 
   @Option(
       names = "--writes",
-      description = "needed or all. The scripts of release 0.6.0 leave it out.")
+      description =
+          "needed, all, or offered, which only shows all. The scripts of release 0.6.0 leave it out.")
   private String writes;
 
   @Option(names = "--approve", description = "The code of the change that a person has approved.")
@@ -231,9 +232,11 @@ public final class ScriptStep extends ConsoleCommand {
   /** Nothing is stored before the end, so a refused answer changes nothing. */
   private void decide() throws IOException {
     boolean isOldScript = writes == null;
+    boolean isOffer = "offered".equals(writes);
     // An old script does not say whether it can fetch, and stops if it cannot.
     FreshCopies fresh = new FreshCopies(console.view(), copiesPath, !cannotFetch && !isOldScript);
     if (!answers.isEmpty()
+        || isOffer
         || "all".equals(writes)
         || (approvedCode != null && !approvedCode.isEmpty())) {
       fresh.require(); // the gate would ask for them, after several passes over the keys
@@ -271,6 +274,9 @@ public final class ScriptStep extends ConsoleCommand {
             && Files.readString(shown).equals(gate.code());
     result.show(!isOldScript && putBack == null, isRepeated ? sentence -> {} : this::say);
     Files.writeString(shown, gate.code());
+    if (isOffer) {
+      return; // a later run would write whatever the gate has released
+    }
     String approved = isOldScript ? console.variable(APPROVAL_VARIABLE) : approvedCode;
     result.handOn(work, approved, isOldScript);
     if (isOldScript && !gate.isOpenWith(approved)) {

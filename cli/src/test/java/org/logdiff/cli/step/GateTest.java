@@ -8,6 +8,7 @@ import static org.logdiff.cli.step.SavedTopic.assertSays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -166,6 +167,69 @@ class GateTest {
     topic.step(0, "decide", approval);
     assertFalse(topic.needsApproval());
     assertEquals(Map.of("one", VALUE), topic.decided());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCodeDoesNotUndoWhatWasPutBackAfterTheReview(boolean wasUsed) throws IOException {
+    save();
+    topic.answer(0, oldTable("keep", "delete"));
+    topic.decided();
+    topic.add(oldTable("delete", "delete"));
+    String code = Files.readString(folder.resolve("unapproved"));
+    String[] approved = {"--answer=" + folder.resolve("foo.txt"), "--approve=" + code};
+    Path file = folder.resolve("saved.change-" + code + ".csv");
+    String reviewed = Files.readString(file);
+    if (wasUsed) {
+      topic.step(0, "decide", approved);
+      assertFalse(topic.needsApproval());
+      assertSays(topic.step(0, "decide", approved), file.toString());
+      assertFalse(topic.needsApproval());
+    }
+    topic.step(0, "decide", "--put-back=two");
+    assertEquals(Map.of("two", VALUE), topic.decided());
+
+    topic.step(0, "decide", approved);
+    assertTrue(topic.needsApproval());
+    assertEquals(reviewed, Files.readString(file));
+    assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void answersThatWereStoredWithoutReversalsAreRead() throws IOException {
+    save();
+    topic.answer(0, oldTable("keep", "delete"));
+    topic.decided();
+    Path store = folder.resolve("store");
+    Files.write(store, Arrays.copyOf(Files.readAllBytes(store), 8));
+    topic.step(0, "decide");
+    assertFalse(topic.needsApproval());
+    assertEquals(Map.of("one", VALUE, "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void theTotalsLeaveOutWhatIsAlreadyWritten() throws IOException {
+    save();
+    assertSays(topic.answer(0, oldTable("keep", "delete")), "1 tombstone and 1 value");
+    topic.decided();
+    assertSays(topic.step(0, "decide"), "1 tombstone and 1 value");
+    topic.log.append("one", VALUE);
+    topic.log.append("two", null);
+    topic.fetch();
+    assertSays(
+        topic.add(oldTable("delete", "delete")),
+        "1 tombstone and 0 values",
+        "1 key is already written");
+  }
+
+  @Test
+  void anOfferIsShownAndReleasesNothing() throws IOException {
+    save();
+    topic.prove(1);
+    topic.writes = "offered";
+    assertSays(topic.step(0, "decide"), "2 tombstones", ".change-");
+    assertFalse(Files.exists(folder.resolve("decided")));
+    assertFalse(Files.exists(folder.resolve("store")));
   }
 
   @Test

@@ -20,6 +20,7 @@ import org.logdiff.cli.TestConsole;
 final class SavedTopic implements AutoCloseable {
   final ProtocolMock.Partition log;
   final Path saved;
+  String writes = "all";
   private final ProtocolMock brokers = new ProtocolMock("O3IgtqWmTB2ivtQPBCpRkw", 3);
   private final Path folder;
   private Path copies;
@@ -72,7 +73,7 @@ final class SavedTopic implements AutoCloseable {
                     task,
                     "--saved=" + saved,
                     "--work=" + folder,
-                    "--writes=all",
+                    "--writes=" + writes,
                     "--store=" + folder.resolve("store"),
                     "--copies=" + copies,
                     "--keys=" + folder.resolve("keys")),

@@ -54,9 +54,8 @@ ask_gate() {
   set -- decide "--writes=$writes" "--journal=$journal" "--approve=$approval" "$@" ${schemas[@]+"${schemas[@]}"}
   [ ! -t 3 ] || set -- "$@" --attended
   key_step "$@" && return || status=$?
-  if ((status != 3)) || ! with_fresh_copies any key_step "$@"; then
-    stop 'nothing is rebuilt or written for this answer.'
-  fi
+  ((status == 3)) && with_fresh_copies any key_step "$@" && return
+  [ "$writes" = offered ] || stop 'nothing is rebuilt or written for this answer.'
 }
 
 approve() {
@@ -200,7 +199,7 @@ offer_keys() {
     say "These keys are not written. To write them later, compare the backup with --disputed-keys FILE --also-decided, and run: $(own_command --write-keys FILE)"
     return
   fi
-  ! has_logdiff || ask 'Answer yes to write these keys, or anything else to go on without:'
+  ! has_logdiff || { writes=offered ask_gate; ask 'Answer yes to write these keys, or anything else to go on without:'; }
   if [ "$answer" = yes ]; then
     ask_gate
     write_decided 'Have they restored their stores since the repair?'

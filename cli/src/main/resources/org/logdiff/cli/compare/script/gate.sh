@@ -35,10 +35,11 @@ gate_rebuild() {
     stop 'the rebuild is not approved. To approve it in an unattended run, give the word approve on standard input.'
 }
 
-# is_approved WHAT. A yes that was waiting in a pipe was meant for another question.
+# is_approved WHAT
 is_approved() {
   local answer word=yes
   ! read -rt 0 <&3 || word=approve
   ask "Type yes to approve $1:"
+  [ "$answer,$word" != yes,approve ] || say 'This yes came before the question, so it may be meant for another one. In a pipe, give the word approve.'
   [ "$answer" = "$word" ] || [ "$answer" = approve ]
 }

@@ -353,7 +353,7 @@ class DisputedValuesScriptTest {
     tools
         .run("script", "", "--decisions", table.toString(), SERVER)
         .ends(0, "It would write 1 value and 2 deletions", "--approve");
-    execute(table + "\n").ends(1, "is not approved");
+    execute(table + "\nyes\n").ends(1, "This yes came before the question", "is not approved");
     assertEquals(List.of(), cluster.leaders.sent);
     execute("approve\n")
         .ends(0, "2 deletions written", "serves what was decided for 3 keys", "is carried out");
@@ -406,6 +406,8 @@ class DisputedValuesScriptTest {
             "--plan-script",
             tools.file("script").toString()));
     Run run = execute(isAccepted ? "yes\n" : "").ends(0, "as new events", "is carried out");
+    assertTrue(
+        run.said().matches("(?s).*3 tombstones.*\\.change-\\w+\\.csv\nAnswer yes.*"), run.said());
     assertTrue(cluster.changes.contains(REBUILD));
     if (!isAccepted) {
       run.ends(0, "--write-keys");
