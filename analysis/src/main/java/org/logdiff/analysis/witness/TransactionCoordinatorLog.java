@@ -254,9 +254,33 @@ public final class TransactionCoordinatorLog {
       long lastDataTimestampMs,
       TopicPartition partition,
       BooleanSupplier batchesShowProtocol2) {
+    return outcomeAfter(
+        -1,
+        producerId,
+        dataEpoch,
+        firstDataTimestampMs,
+        lastDataTimestampMs,
+        partition,
+        batchesShowProtocol2);
+  }
+
+  /**
+   * The same for data that follows a COMMIT of its own producer epoch in the partition.
+   *
+   * @param markerMs the timestamp of that marker; -1 if there is none
+   */
+  @Internal
+  public Optional<CoordinatorOutcome> outcomeAfter(
+      long markerMs,
+      long producerId,
+      short dataEpoch,
+      long firstDataTimestampMs,
+      long lastDataTimestampMs,
+      TopicPartition partition,
+      BooleanSupplier batchesShowProtocol2) {
     return outcomeOf(
         producerId,
-        DataInLog.alone(-1, dataEpoch, firstDataTimestampMs, lastDataTimestampMs),
+        DataInLog.alone(markerMs, dataEpoch, firstDataTimestampMs, lastDataTimestampMs),
         partition,
         batchesShowProtocol2);
   }
