@@ -39,6 +39,28 @@ class NextElectionTest {
   }
 
   @Test
+  void theElectionOfAnotherBrokerIsOnlyCalledPossible() throws IOException {
+    cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2);
+    assertSays("Once the ELR is empty, the controller can elect broker 3", start(2));
+  }
+
+  @Test
+  void aBrokerThatHasLostItsLogIsNotAskedForAgain() throws IOException {
+    cluster.killed(2).running(1, 3).offline(0, 2, 2);
+    Omissions.remove(cluster.broker(2), "foo-0");
+    assertSays("Bring back the missing logs of broker 2; if that is impossible", start(2));
+    assertSays(
+        "Keep a majority of the controllers running", JsonRun.of("start", cluster.broker(2)));
+  }
+
+  @Test
+  void anUnformattedDiskGetsANextStep(@TempDir Path disk) {
+    TestConsole test = new TestConsole();
+    assertEquals(2, Program.run(test.console, "start", disk.toString()));
+    assertSays("kafka-storage.sh format", test.err().replaceAll("\\s+", " "));
+  }
+
+  @Test
   void theForecastSurvivesRedaction(@TempDir Path folder) throws IOException {
     cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2);
     assertSays(

@@ -350,6 +350,14 @@ class SkippedMarkersTest {
   }
 
   @Test
+  void startSaysToStopTheProducersOfPartitionsWithoutALeader() {
+    assertSays(
+        text("start", List.of(stopped(3)), "--beside", stopped(1), stopped(2), stopped(100)),
+        "no fault was found",
+        "With Kafka 4.3 or 4.4, stop the transactional producers of foo");
+  }
+
+  @Test
   void theBrokersBesideAreNotTakenForRunningIfNobodyHasFencedTheStartingOne() throws IOException {
     Path copies = SAMPLE.copyTo(folder.resolve("copy")).directory().resolve("stages/all-stopped");
     List<Path> nodes = Stream.of(1, 2, 3, 100).map(id -> copies.resolve("kafka" + id)).toList();

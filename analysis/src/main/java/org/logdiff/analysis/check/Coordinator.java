@@ -49,6 +49,7 @@ final class Coordinator {
   private final CopyTimes copyTimes;
   private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
   private final Map<Path, Contradiction> contradictions = new ConcurrentHashMap<>();
+  private final Set<Path> withOpenTransaction = ConcurrentHashMap.newKeySet();
   private Outlooks outlooks;
 
   /** The log dirs of the cluster's other brokers. */
@@ -83,6 +84,7 @@ final class Coordinator {
           .ifPresent(found -> contradictions.putIfAbsent(source.directory(), found));
     }
     for (ProducerState producer : open) {
+      withOpenTransaction.add(source.directory());
       boolean isDecided =
           judged.stream()
               .map(Outlooks.Judged::outlook)
@@ -217,6 +219,10 @@ final class Coordinator {
       ofCluster().askAbout(partition, losses, open);
     }
     return new LostOnAllCheck.Judged(losses, open, leaderless);
+  }
+
+  boolean hasOpenTransaction(ReplicaSource source) {
+    return withOpenTransaction.contains(source.directory());
   }
 
   /** Present if the replica ends inside a transaction that its coordinator has completed. */

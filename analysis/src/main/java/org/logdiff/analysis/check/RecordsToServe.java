@@ -2,20 +2,25 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.WorkThreads;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /** The check of the logs that a broker will serve, for {@code start}. */
 final class RecordsToServe {
@@ -59,11 +64,32 @@ final class RecordsToServe {
                   .filter(log -> log.replica() != null)
                   .map(CheckedPartition::notExamined)
                   .orElse(List.of()),
-              coordinator.undecidedIn(job.source()),
+              openTransactions(job.source(), coordinator, metadata, config),
               coordinator.contradictionIn(job.source()),
               job.failures()));
     }
     return checked;
+  }
+
+  /** A producer writes again as soon as a leader is back, and its next marker cannot be undone. */
+  private static List<NotExamined> openTransactions(
+      ReplicaSource log, Coordinator coordinator, ClusterMetadataLog metadata, GivenConfig config) {
+    List<NotExamined> notes = new ArrayList<>(coordinator.undecidedIn(log));
+    if (coordinator.hasOpenTransaction(log) && LeaderHistory.maySkipMarkers(metadata)) {
+      Placement placement = Placement.of(log.partition(), metadata, config);
+      // The metadata log of a killed broker still has that broker as the leader.
+      if (placement.isOffline()
+          || log.logDir().nodeId().map(List::of).equals(Optional.of(placement.isr()))) {
+        notes.add(
+            new NotExamined(
+                    log.name(),
+                    Shown.partition(log.partition()),
+                    "it has an open transaction and no leader, so Kafka 4.3 and 4.4 may have skipped the marker (KAFKA-20734); keep the producers stopped until logdiff txns shows no skipped marker after the start",
+                    false)
+                .withCause(NotExamined.Cause.MARKER_MAY_BE_SKIPPED));
+      }
+    }
+    return notes;
   }
 
   private static long bytes(ReplicaSource log) {

@@ -3,7 +3,10 @@ package org.logdiff.analysis.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 
 /**
@@ -24,6 +27,34 @@ record AbsentBrokers(List<Action> actions, FirstStarts starts) {
       parts.computeIfAbsent(place, any -> new ArrayList<>()).add(target);
     }
     return parts.values().stream().map(targets -> part(rebuild, targets)).toList();
+  }
+
+  /**
+   * Fits the widening of ISRs to the brokers that must stay stopped. Such a broker returns with all
+   * its partitions at the end of its own rebuild, and no earlier step may start it.
+   */
+  Optional<Action> stillNeeded(Action widening) {
+    List<Target> narrow =
+        widening.targets().stream().filter(each -> !isWidenedByRebuild(each)).toList();
+    return narrow.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            widening
+                .only(narrow)
+                .after(List.of(), narrow.stream().flatMap(this::heldIn).distinct().toList()));
+  }
+
+  private boolean isWidenedByRebuild(Target target) {
+    Assessment partition = target.assessment();
+    long returning = heldIn(target).filter(this::isBackBeforeRebuild).count();
+    // Only the rebuild of a running broker is sure to come after those of the stopped ones.
+    return partition.lacking().stream()
+            .allMatch(each -> partition.isStopped(each) || !starts.staysStopped(each.broker()))
+        && partition.placement().isr().size() + returning > partition.minInSyncReplicas().orElse(1);
+  }
+
+  private Stream<Broker> heldIn(Target target) {
+    return target.leaders().outOfIsr().stream().filter(starts::staysStopped);
   }
 
   private Action part(Action rebuild, List<Target> targets) {

@@ -95,9 +95,7 @@ public final class Action {
     return started;
   }
 
-  /**
-   * The brokers that a move of the leadership or a reassignment leaves stopped for a later step.
-   */
+  /** The brokers that it would start, but has to leave stopped for a later step. */
   public List<Broker> leftStopped() {
     return leftStopped;
   }

@@ -160,6 +160,12 @@ public final class Planner {
                 ? action.after(starts.started(), starts.leftStopped())
                 : action);
     yieldToStoppedBrokers(sorted);
+    for (Action widening : actions) {
+      if (widening.type() == ClusterAction.WIDEN_ISR) {
+        sorted.remove(widening);
+        new AbsentBrokers(actions, starts).stillNeeded(widening).ifPresent(sorted::add);
+      }
+    }
     // A step that forbids an abort comes before the step that aborts.
     if (sorted.stream().anyMatch(action -> action.type() == ClusterAction.ABORT_TRANSACTION)) {
       boolean isAbortUrgent =

@@ -123,6 +123,16 @@ public final class SafeElection {
                 .filter(node -> way.isByHand && !way.forecast.logs().containsKey(node)));
   }
 
+  /** Whether the unseen replicas are all on brokers that were given, but lack those logs. */
+  public boolean areUnseenLogsMissing() {
+    List<Broker> given =
+        partitions.stream()
+            .flatMap(each -> each.facts().command().aboutToStart().stream())
+            .distinct()
+            .toList();
+    return unseen().stream().allMatch(broker -> given.stream().anyMatch(broker::isSame));
+  }
+
   /** The partitions that need an unclean election, with their replicas. */
   public Map<TopicPartition, List<Integer>> byHand() {
     Map<TopicPartition, List<Integer>> replicas = new TreeMap<>();

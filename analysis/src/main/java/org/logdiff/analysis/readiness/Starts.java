@@ -51,6 +51,9 @@ public final class Starts {
   private static final String INCOMPLETE =
       ": is not a complete log dir; give the directory that has meta.properties and the checkpoints";
 
+  private static final String EMPTY =
+      ": is empty. If its disk is only unmounted, mount it. If it is a new disk of a KRaft node, run kafka-storage.sh format with the cluster's id, and without --standalone or --initial-controllers. Then run logdiff start again, before you start the node";
+
   private final EvidenceView view;
   private final UnreadFiles unread;
   private final StartRequest request;
@@ -227,6 +230,13 @@ public final class Starts {
     }
   }
 
+  private static boolean isEmptyDirectory(EvidenceView view, Path path) throws IOException {
+    DirectoryEntry entry = view.describe(path);
+    return entry != null
+        && entry.isDirectory()
+        && LogDirectory.listExisting(view, path).entries().isEmpty();
+  }
+
   /** Takes the empty directories out, unless nothing else was given. */
   private static List<List<Path>> withoutEmpty(
       EvidenceView view, List<List<Path>> given, List<Path> empty) throws IOException {
@@ -234,12 +244,7 @@ public final class Starts {
     for (List<Path> paths : given) {
       List<Path> kept = new ArrayList<>();
       for (Path path : paths) {
-        DirectoryEntry entry = view.describe(path);
-        boolean isEmpty =
-            entry != null
-                && entry.isDirectory()
-                && LogDirectory.listExisting(view, path).entries().isEmpty();
-        (isEmpty ? empty : kept).add(path);
+        (isEmptyDirectory(view, path) ? empty : kept).add(path);
       }
       if (!kept.isEmpty()) {
         others.add(kept);
@@ -282,7 +287,7 @@ public final class Starts {
                         : ""),
                 isAssignmentUnknown));
       } else {
-        failures.add(Shown.path(path) + INCOMPLETE);
+        failures.add(Shown.path(path) + EMPTY);
       }
     }
     return isAdmitted;
@@ -335,7 +340,7 @@ public final class Starts {
             || LogDirectory.list(view, path)
                 .filter(own -> !own.brokerFiles().isEmpty())
                 .isEmpty()) {
-          failures.add(Shown.path(path) + INCOMPLETE);
+          failures.add(Shown.path(path) + (isEmptyDirectory(view, path) ? EMPTY : INCOMPLETE));
         }
       }
       if (failures.size() == failed) {

@@ -54,7 +54,9 @@ public record NotExamined(
     /** The partition is offline. The subject of the note is its name. */
     NO_LEADER,
     /** The order of the next starts decides whether records are lost. */
-    START_ORDER
+    START_ORDER,
+    /** The partition has an open transaction and no leader. The subject of the note is its name. */
+    MARKER_MAY_BE_SKIPPED
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

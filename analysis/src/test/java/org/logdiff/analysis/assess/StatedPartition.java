@@ -67,7 +67,7 @@ public final class StatedPartition {
     return replicas.stream().map(AssessedReplica::name).collect(Collectors.joining(" "));
   }
 
-  StatedPartition named(String partition) {
+  public StatedPartition named(String partition) {
     name = partition;
     return this;
   }
@@ -77,7 +77,7 @@ public final class StatedPartition {
     return this;
   }
 
-  StatedPartition withSetting(String key, String value) {
+  public StatedPartition withSetting(String key, String value) {
     settings.add(new ReplicaEvidence.Setting(key, value, "", true));
     return this;
   }
@@ -111,7 +111,7 @@ public final class StatedPartition {
     return this;
   }
 
-  StatedPartition ledBy(int leader, Integer... isr) {
+  public StatedPartition ledBy(int leader, Integer... isr) {
     placement =
         new Placement(
             replicas().stream().map(ReplicaSummary::nodeId).toList(),

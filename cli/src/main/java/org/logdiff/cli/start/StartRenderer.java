@@ -32,6 +32,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
@@ -79,10 +80,15 @@ public final class StartRenderer {
     StartReport report = result.report();
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
-    NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
+    NotExaminedLines gaps =
+        new NotExaminedLines(
+            report.notExamined().stream()
+                .filter(note -> !note.has(NotExamined.Cause.MARKER_MAY_BE_SKIPPED))
+                .toList());
     if (detail != Detail.VERBOSE && isAllSafe(result, gaps)) {
       Summary summary = allSafe(report, gaps);
       screen.head(summary);
+      warnOfSkippedMarkers(report, page);
       new PlanSection(page).render(result.plan(), detail);
       screen.foot(summary, NOT_EXAMINED_LINES);
       return;
@@ -113,6 +119,7 @@ public final class StartRenderer {
       page.blank();
       page.offer(2, onOtherBrokers(placed(report.otherErrors())), Command.comparison());
     }
+    warnOfSkippedMarkers(report, page);
     Plan plan = result.plan();
     new PlanSection(page).render(plan, detail);
     if (detail == Detail.VERBOSE) {
@@ -122,6 +129,25 @@ public final class StartRenderer {
       screen.foot(
           new Summary(style, "", List.of(), List.of(), new Causes(all), report.failures(), gaps),
           NOT_EXAMINED_LINES);
+    }
+  }
+
+  private void warnOfSkippedMarkers(StartReport report, Page page) throws IOException {
+    List<String> partitions =
+        report.notExamined().stream()
+            .filter(note -> note.has(NotExamined.Cause.MARKER_MAY_BE_SKIPPED))
+            .map(NotExamined::what)
+            .distinct()
+            .sorted()
+            .toList();
+    if (!partitions.isEmpty() && detail != Detail.QUIET) {
+      page.blank();
+      page.heading(
+          2,
+          Style.WARNING,
+          "With Kafka 4.3 or 4.4, stop the transactional producers of "
+              + Phrases.partitions(partitions)
+              + " before the start. A transaction is open there without a leader, so its marker may have been skipped (KAFKA-20734), and the producer's next marker would decide its outcome. Keep them stopped until logdiff txns shows no skipped marker after the start.");
     }
   }
 

@@ -205,6 +205,11 @@ final class OutlookWords {
   private static String afterIsr(Outlook outlook) {
     if (outlook.shortIsrs().stream()
         .anyMatch(each -> each.statePartition() == null && each.isr().isEmpty())) {
+      if (outlook.completedMs() != null) {
+        return "At "
+            + Times.readable(outlook.completedMs())
+            + ", the coordinator completed a transaction to which this data can belong. Kafka 4.3 and 4.4 skip the marker if there is no leader (KAFKA-20734), and the producer's next marker then decides the outcome.";
+      }
       return "Up to Kafka 4.2, the marker follows when a leader is back. Kafka 4.3 and 4.4 skip the marker if the transaction ends before that (KAFKA-20734)."
           + (outlook.isMarkerPending() ? outcome(outlook) : "");
     }

@@ -25,7 +25,7 @@ public final class ElectionHazard {
     String leader = names.apply(loss.elected().leader());
     String election =
         loss.elected().leader() != started
-            ? "%s leaves the ELR when it starts, because its shutdown was unclean, and the controller elects %s"
+            ? "%s leaves the ELR when it starts, because its shutdown was unclean. Once the ELR is empty, the controller can elect %s"
                 .formatted(names.apply(started), leader)
             : "once %s has started, the controller can elect it".formatted(leader);
     String why =

@@ -12,8 +12,8 @@ public interface Examination {
   /**
    * What the check of one log has found.
    *
-   * @param openTransactions those that begin below the log start, if it is unknown whether they
-   *     will end
+   * @param openTransactions those that begin below the log start or have no leader, if it is
+   *     unknown whether they will end
    * @param contradiction between the log and the transaction coordinator
    * @param failures what could not be read
    */

@@ -94,7 +94,13 @@ record ClusterWords(Subject subject) {
       case WIDEN_ISR ->
           new AdviceBuilder("Get another replica of " + subject.partitions() + " into the ISR")
               .say(
-                  "A rebuild would leave fewer in-sync replicas than min.insync.replicas, and producers with acks=all would fail. While a correct replica leads, start the broker that is out of the ISR, or add a replica on another broker. Then run logdiff again, for the new lists of replicas.")
+                  "A rebuild would leave fewer in-sync replicas than min.insync.replicas, and producers with acks=all would fail. "
+                      + (subject.action().leftStopped().isEmpty()
+                          ? "While a correct replica leads, start the broker that is out of the ISR, or add a replica on another broker."
+                          : "Do not start "
+                              + Subject.together(subject.action().leftStopped())
+                              + " for this. While a correct replica leads, start any other broker that is out of the ISR, or add a replica on another broker.")
+                      + " Then run logdiff again, for the new lists of replicas.")
               .say(
                   "If there is no other broker, lower min.insync.replicas of the topic until the rebuild is done.")
               .build();

@@ -20,7 +20,8 @@ record ElectionWords(Subject subject) {
         new AdviceBuilder(title(election))
             .sayIf(
                 !election.unseen().isEmpty(),
-                "A replica that was not given may have more records, which this election would discard. If its log dir still exists, run logdiff again with it, and follow that plan instead.")
+                (election.areUnseenLogsMissing() ? "A missing log" : "A replica that was not given")
+                    + " may have more records, which this election would discard. If its log dir still exists, run logdiff again with it, and follow that plan instead.")
             .say(
                 "First copy " + subject.partitions() + " on each broker.",
                 BrokerFiles.copy(subject.directories()))
@@ -87,9 +88,10 @@ record ElectionWords(Subject subject) {
     List<String> parts = new ArrayList<>();
     if (!election.unseen().isEmpty()) {
       parts.add(
-          "run logdiff with "
-              + Subject.together(election.unseen())
-              + " too; if that is impossible");
+          (election.areUnseenLogsMissing()
+                  ? "bring back the missing logs of " + Subject.together(election.unseen())
+                  : "run logdiff with " + Subject.together(election.unseen()) + " too")
+              + "; if that is impossible");
     }
     if (!election.toStop().isEmpty()) {
       parts.add("stop " + Subject.together(election.toStop()));

@@ -267,7 +267,7 @@ record FileWords(Subject subject) {
               "Otherwise start the brokers that have these records first, and this one only when one of them is the leader.",
               KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
           .say(
-              "If a partition gets no leader because only this broker is eligible, elect the replica with the latest log while no other replica runs: kafka-leader-election.sh with --election-type unclean, for this partition alone.");
+              "If a partition gets no leader because only this broker is eligible, keep it stopped, and elect the replica with the latest log: kafka-leader-election.sh with --election-type unclean, for this partition alone. The controller takes the first replica that runs, so no shorter one may run ahead of it in the list of replicas. Keep a majority of the controllers running. To compare the logs, give logdiff start the other nodes' log dirs after --beside.");
     }
     return advice
         .say(

@@ -93,6 +93,15 @@ final class OpenDataOwners {
         .orElse(-1);
   }
 
+  /** The time of the latest Complete entry of any of them; -1 if there is none. */
+  long lastCompleteEntryMs() {
+    return match().owners().stream()
+        .filter(each -> each.hasEntries() && each.isCommit() != null && each.times().isComplete())
+        .mapToLong(LoggedTransaction::completedMs)
+        .max()
+        .orElse(-1);
+  }
+
   /** Whether the data belongs to a decided transaction in every alignment. */
   boolean isMarkerDue() {
     return match().isLogged() && !match().mayBeLate() && match().owners().get(0).isCommit() != null;

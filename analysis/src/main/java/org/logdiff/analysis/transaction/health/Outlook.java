@@ -25,6 +25,8 @@ import org.logdiff.analysis.transaction.leaderless.LostOnAll;
  *     marker
  * @param shortIsrs the partitions whose ISR keeps it from ending, or may do so
  * @param lostOnAll the transactions among the open data whose markers no replica has
+ * @param completedMs for data that waits for the ISR, when the coordinator completed an earlier
+ *     transaction to which the data can belong; otherwise null
  */
 public record Outlook(
     OpenData data,
@@ -41,7 +43,8 @@ public record Outlook(
     List<MissingState> missing,
     boolean isMarkerPending,
     List<ShortIsr> shortIsrs,
-    List<LostOnAll> lostOnAll) {
+    List<LostOnAll> lostOnAll,
+    Long completedMs) {
 
   /** The worst first. */
   public enum Waiting {
@@ -162,7 +165,8 @@ public record Outlook(
         missing,
         isMarkerPending && other == reason,
         other == reason ? shortIsrs : List.of(),
-        other == reason ? lostOnAll : List.of());
+        other == reason ? lostOnAll : List.of(),
+        other == reason ? completedMs : null);
   }
 
   /**

@@ -554,7 +554,8 @@ public final class OutlookJudge {
             : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing,
         isEnding() && COORDINATED.contains(reason),
         shortIsrs(reason),
-        lost);
+        lost,
+        reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null);
   }
 
   /** Without the coordinator's log, a partition that refuses markers is still a likely cause. */

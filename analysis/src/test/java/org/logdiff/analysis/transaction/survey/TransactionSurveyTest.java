@@ -2,11 +2,13 @@ package org.logdiff.analysis.transaction.survey;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.analysis.transaction.survey.WrittenBroker.OTHER;
 import static org.logdiff.analysis.transaction.survey.WrittenBroker.PRODUCER;
 import static org.logdiff.analysis.transaction.survey.WrittenBroker.ms;
+import static org.logdiff.format.internal.TransactionStatus.COMPLETE_COMMIT;
 import static org.logdiff.format.internal.TransactionStatus.EMPTY;
 import static org.logdiff.format.internal.TransactionStatus.ONGOING;
 import static org.logdiff.format.internal.TransactionStatus.PREPARE_COMMIT;
@@ -306,6 +308,15 @@ class TransactionSurveyTest {
     assertOutlook(Reason.ENDING, WAIT, sending, sending);
     // The brokers of a stopped cluster have left the ISRs one after the other.
     assertOutlook(Reason.ENDING, WAIT, committed.get().isr("foo", new Isr(1, 2)));
+  }
+
+  @Test
+  void theNextTransactionDoesNotHideOneThatWasCompletedWithoutALeader() throws IOException {
+    WrittenBroker broker =
+        begun(0).running().isr("foo", new Isr(0, null)).isr("__transaction_state", new Isr(3, 2));
+    assertNull(survey(broker).blocked().get(0).worst().completedMs());
+    broker.entry(PREPARE_COMMIT, 0, 12).entry(COMPLETE_COMMIT, 0, 13).entry(ONGOING, 0, 14);
+    assertNotNull(survey(broker).blocked().get(0).worst().completedMs());
   }
 
   @Test

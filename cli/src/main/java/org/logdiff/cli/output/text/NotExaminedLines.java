@@ -113,7 +113,15 @@ public final class NotExaminedLines {
         .toList();
   }
 
-  /** The same without those, and without the {@link #leftOut} ones. */
+  /** As {@code PartitionLister} notes it, also in the manifests of stored copies. */
+  List<String> unfetchedTopics() {
+    return skipped.values().stream()
+            .anyMatch(each -> each.items.contains("the topics that are not compacted"))
+        ? List.of("Topics that are not compacted were left out; name them with --topic.")
+        : List.of();
+  }
+
+  /** The same without the {@link #controllerRefusals}, and without the {@link #leftOut} ones. */
   NotExaminedLines withoutUnusedInput() {
     NotExaminedLines others = new NotExaminedLines();
     others.open.putAll(open);

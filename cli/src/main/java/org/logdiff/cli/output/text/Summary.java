@@ -22,8 +22,11 @@ public record Summary(
     List<String> failures,
     NotExaminedLines notExamined) {
   public Summary {
+    // Findings crowd the notes out of the screen, and their list would look complete.
+    List<String> unfetched =
+        causes.hasErrorsOrWarnings() ? notExamined.unfetchedTopics() : List.of();
     coverage =
-        Stream.of(notExamined.leftOut(), notExamined.controllerRefusals(), coverage)
+        Stream.of(notExamined.leftOut(), notExamined.controllerRefusals(), unfetched, coverage)
             .flatMap(List::stream)
             .toList();
     notExamined = notExamined.withoutUnusedInput();
