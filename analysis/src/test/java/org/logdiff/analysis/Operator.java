@@ -199,6 +199,9 @@ final class Operator {
         && !owner.serving().containsAll(nodes(target.sources()))
         && bringAllBack()) {
       owner.write(true, true);
+      isWritePostponed = owner.waitsForTransaction();
+      // The write has taken the place of these rebuilds, so its result is judged.
+      refusals.removeIf(each -> each.endsWith(Precondition.SOURCE_HAS_DECIDED_KEYS.id()));
     }
   }
 

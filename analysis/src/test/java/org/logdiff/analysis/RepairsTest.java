@@ -72,6 +72,11 @@ class RepairsTest {
         52754,
         85925,
         89564,
+        // All replicas are stuck, except one that ends before the transaction.
+        16440442,
+        16440525,
+        // The answer contradicts the source of two rebuilds, so the keys are written.
+        16440530,
         // Tombstones would leave a marker missing that only a note speaks of.
         42212,
         // After the rebuild, only a producer's wrong clock speaks for a COMMIT.

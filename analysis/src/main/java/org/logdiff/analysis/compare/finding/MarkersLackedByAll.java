@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedLosses;
@@ -16,14 +18,15 @@ import org.logdiff.analysis.transaction.OpenAtLogEnd;
 
 /**
  * Tells the planner which lost markers no replica can supply, as after a reassignment that has
- * copied a stuck replica to all brokers.
+ * copied a stuck replica to all brokers. A replica that ends before the transaction cannot supply
+ * its marker either.
  */
-record MarkersLackedByAll(InheritedLosses open, int replicas) {
+record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas) {
   /**
    * @param findings all that are about lost markers
    */
   List<Finding> mark(List<Finding> findings) {
-    if (open.openOn(0).isEmpty()) {
+    if (open.openOn(longest()).isEmpty()) {
       return findings;
     }
     Map<OpenAtLogEnd, List<OffsetRange>> ended = new HashMap<>();
@@ -59,14 +62,32 @@ record MarkersLackedByAll(InheritedLosses open, int replicas) {
             .with(Fact.JOINS_LATER_TRANSACTION, hasLaterData));
   }
 
+  /** One stuck replica beside short copies shows nothing about the other replicas. */
   private Optional<OpenAtLogEnd> openOnAll(Finding finding) {
-    return open.openOn(0, finding.producerId()).stream()
-        .filter(each -> isPartOf(each, finding) && onEach(each).count() == replicas)
+    return open.openOn(longest(), finding.producerId()).stream()
+        .filter(
+            each ->
+                isPartOf(each, finding)
+                    && onEach(each).count()
+                        >= Math.max(Math.min(2, replicas.size()), countReaching(each)))
         .findAny();
   }
 
+  private int longest() {
+    return IntStream.range(0, replicas.size())
+        .boxed()
+        .max(Comparator.comparingLong(replica -> replicas.get(replica).logEndOffset()))
+        .orElseThrow();
+  }
+
+  private long countReaching(OpenAtLogEnd transaction) {
+    return replicas.stream()
+        .filter(each -> each.logEndOffset() > transaction.firstOffset())
+        .count();
+  }
+
   private Stream<OpenAtLogEnd> onEach(OpenAtLogEnd transaction) {
-    return IntStream.range(0, replicas)
+    return IntStream.range(0, replicas.size())
         .boxed()
         .flatMap(replica -> open.openOn(replica, transaction.producerId()).stream())
         .filter(each -> each.firstOffset() == transaction.firstOffset());

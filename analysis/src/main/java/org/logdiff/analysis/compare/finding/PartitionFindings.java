@@ -91,10 +91,7 @@ public final class PartitionFindings {
           new MarkerFindings(evidence, diagnosis.get(), coordinator, request.siblings(), notes)
               .findings(request);
       all.add(
-          losses(
-              diagnosis.get(),
-              new MarkersLackedByAll(open, replicas.size()).mark(ofMarkers),
-              isKept));
+          losses(diagnosis.get(), new MarkersLackedByAll(open, replicas).mark(ofMarkers), isKept));
     }
 
     List<Finding> findings =
