@@ -47,16 +47,25 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
               ? Optional.of(Outcome.FALSE_OUTCOME_LISTED)
               : Optional.empty();
       case OPEN ->
-          Optional.of(
-              claim.offsets().isEmpty()
-                  ? ofLossWithoutRecords(claim, named)
-                  : ofEnding(claim, named));
+          wasTruncated(claim, named)
+              ? Optional.empty()
+              : Optional.of(
+                  claim.offsets().isEmpty()
+                      ? ofLossWithoutRecords(claim, named)
+                      : ofEnding(claim, named));
       case LOST, HARMLESS ->
           Optional.of(
               claim.offsets().isEmpty() || named.isEmpty()
                   ? ofLossWithoutRecords(claim, named)
                   : ofLoss(claim, named));
     };
+  }
+
+  /** A killed leader can have an unreplicated tail, whose offsets later records have taken. */
+  private boolean wasTruncated(Claim claim, List<TrueRecord> named) {
+    return !shown.isAtRest()
+        && !claim.offsets().isEmpty()
+        && named.stream().noneMatch(each -> each.offset() == claim.offsets().get(0).first());
   }
 
   private Outcome ofLoss(Claim claim, List<TrueRecord> named) {
