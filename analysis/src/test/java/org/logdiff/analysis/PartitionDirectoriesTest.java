@@ -94,6 +94,14 @@ class PartitionDirectoriesTest {
     assertTrue(judged > 0);
   }
 
+  @Test
+  void anElectionThatOnlyAnEarlierStopRulesOutIsNamed() {
+    RealLife life =
+        life(
+            "leader 3 | k=1 | away 2 | k=- | f=1 | clean | back 2 | g=1 | away 1 | back 1 | h=1 | leader 2 | i=1");
+    assertNamed("no leader was elected uncleanly after", compare(life, "kafka[12]/foo-0/.*"));
+  }
+
   private static RealLife life(String history) {
     return new RealLife(History.history("brokers 4 | " + history), 0);
   }

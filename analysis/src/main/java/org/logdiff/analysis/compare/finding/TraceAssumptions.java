@@ -51,7 +51,10 @@ final class TraceAssumptions {
           .forEach(replicas::add);
     }
     if (replicas.isEmpty()) {
-      return finding;
+      return restsOnLastStop(finding)
+          ? finding.withAssumption(
+              "no leader was elected uncleanly after the last stop that the other replicas' files show")
+          : finding;
     }
     return finding
         .withDetail(finding.detail().with(Detail.Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, true))
@@ -76,6 +79,23 @@ final class TraceAssumptions {
       replicas.addAll(miss.assumedPresentByTraces(isBlamed.get(false), isBlamed.get(true)));
     }
     return replicas;
+  }
+
+  /**
+   * {@code ElectionTraces} rules out the elections after the last stop of a replica that lacks the
+   * value. But a broker can leave the ISR without a stop.
+   */
+  private boolean restsOnLastStop(Finding finding) {
+    if (finding.confidence() != Confidence.INFERRED
+        || finding.replica() == null
+        || !finding.readings().isEmpty()) {
+      return false;
+    }
+    long offset = FindingOffsets.of(finding);
+    return IntStream.range(0, context.replicas().size())
+        .filter(r -> !context.name(r).equals(finding.replica()))
+        .mapToLong(r -> outages.lastStopOffset(r).orElse(-1))
+        .anyMatch(stop -> stop > offset && mayFollowUncleanElection(stop));
   }
 
   private boolean mayFollowUncleanElection(long offset) {

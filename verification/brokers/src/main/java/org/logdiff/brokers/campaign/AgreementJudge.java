@@ -135,7 +135,10 @@ public record AgreementJudge(
             && (!has(more, "inconsistent")
                 || (namesCorrectReplica(less) && !namesCorrectReplica(more)));
     Predicate<JsonNode> isRefuted =
-        each -> deniesOutageThatHappened(each) || deniesSharedLoss(each, more);
+        each ->
+            deniesOutageThatHappened(each)
+                || deniesSharedLoss(each, more)
+                || deniesUncleanElection(each, more);
     // An error that rests on nothing refuted must stay an error.
     boolean keepsOtherErrors =
         has(more, "inconsistent")
@@ -188,6 +191,19 @@ public record AgreementJudge(
                     each.asText().startsWith("no change of leader has cost all replicas a marker"));
   }
 
+  private static boolean deniesUncleanElection(JsonNode finding, JsonNode whole) {
+    return hadUncleanElection(whole)
+        && finding
+            .path("assumptions")
+            .valueStream()
+            .anyMatch(each -> each.asText().startsWith("no leader was elected uncleanly"));
+  }
+
+  private static boolean hadUncleanElection(JsonNode whole) {
+    return whole.path("findings").findValuesAsText("id").stream()
+        .anyMatch(Set.of("unclean-election", "last-known-leader-elected")::contains);
+  }
+
   private static Stream<JsonNode> errors(JsonNode partition) {
     return partition
         .path("findings")
@@ -197,9 +213,7 @@ public record AgreementJudge(
 
   /** Whether the election or the outage that another cause of a finding needs has happened. */
   private boolean namesRecordedRival(JsonNode finding, JsonNode whole) {
-    boolean wasUnclean =
-        whole.path("findings").findValuesAsText("id").stream()
-            .anyMatch(Set.of("unclean-election", "last-known-leader-elected")::contains);
+
     return finding.path("certainty").asText().equals("probable")
         && finding
             .path("readings")
@@ -207,7 +221,7 @@ public record AgreementJudge(
             .anyMatch(
                 cause ->
                     cause.findValuesAsText("event").contains("tail-cut-off")
-                        ? wasUnclean
+                        ? hadUncleanElection(whole)
                         : returned.stream()
                             .anyMatch(
                                 node -> cause.path("replica").asText().equals("kafka" + node)));

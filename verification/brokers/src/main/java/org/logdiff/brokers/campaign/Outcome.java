@@ -44,8 +44,8 @@ public enum Outcome {
   /** A probable cause is no longer the likeliest, because the metadata log supports its rival. */
   NAMED_RIVAL_CAUSE_IS_RECORDED(false),
   /**
-   * A replica was called correct on the printed assumption that it had no outage, or that no marker
-   * was lost on all replicas, and that is false.
+   * A replica was called correct on the printed assumption that it had no outage, that no election
+   * was unclean, or that no marker was lost on all replicas, and that is false.
    */
   NAMED_ASSUMPTION_IS_REFUTED(false),
   WEAKER_WITH_MORE_EVIDENCE(true),
