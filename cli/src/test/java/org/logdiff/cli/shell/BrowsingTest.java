@@ -230,7 +230,7 @@ class BrowsingTest {
     String shown = out(sample, "cd foo-0; finding 1 > /dev/null; cd kafka1; txn");
     Matcher finding =
         Pattern.compile(
-                "Finding 1: .* (ABORT|COMMIT) marker .*for offsets (\\d+)-(\\d+), producer (\\d+)")
+                "Finding 1: .* (ABORT|COMMIT) marker .*for (offsets? [\\d-]+), producer (\\d+)")
             .matcher(shown);
     assertTrue(finding.find(), shown);
     assertTrue(
@@ -239,15 +239,15 @@ class BrowsingTest {
             .findFirst()
             .orElseThrow()
             .matches(
-                "Transaction of producer %s, .*: offsets %s to %s\\."
-                    .formatted(finding.group(4), finding.group(2), finding.group(3))),
+                "Transaction of producer %s, .*: %s\\."
+                    .formatted(finding.group(3), finding.group(2).replace("-", " to "))),
         shown);
     assertEquals(3, shown.lines().filter(line -> line.matches("broker \\d: .*")).count(), shown);
-    // In these samples the coordinator's log has only entries of later transactions left.
-    boolean isCompactedAway = sample.matches("lost-abort-marker-(tv0|client).*");
+    // In this sample, no entry of the coordinator can be matched with the transaction.
+    boolean isUnmatched = sample.startsWith("lost-abort-marker-client");
     assertTrue(
         shown.contains(
-            isCompactedAway
+            isUnmatched
                 ? "does not show how this transaction ended"
                 : "COMPLETE_" + finding.group(1)),
         shown);
