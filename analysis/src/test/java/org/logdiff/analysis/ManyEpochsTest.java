@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.generate.GenerateReplicas;
 
+@Isolated("counts what the whole program reads")
 class ManyEpochsTest {
   @TempDir Path directory;
 

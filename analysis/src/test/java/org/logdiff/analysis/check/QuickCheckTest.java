@@ -14,11 +14,13 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndex;
 
 /** A quick check reads headers, indexes and small files, and decompresses nothing. */
+@Isolated("counts what the whole program reads")
 class QuickCheckTest {
   private static final int BATCHES = 48;
   private static final int PAYLOAD_BYTES = 1 << 20;
