@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.MarkerCertainty;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 
 /** A healthy producer of the older protocol writes to partitions whose leaders' clocks differ. */
 class TraceGroupsTest {
@@ -32,7 +34,7 @@ class TraceGroupsTest {
   @Test
   void theCoordinatorsLogPutsThePartsTogetherAtAnySkew() {
     for (int seed = 0; seed < SEEDS; seed++) {
-      write(new Random(seed), false);
+      write(new Random(seed), false, TRANSACTIONS);
       List<WholeTransaction> all = grouped(sequence);
       assertEquals(TRANSACTIONS, all.size(), "seed " + seed);
       assertTrue(
@@ -43,9 +45,24 @@ class TraceGroupsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
+  void pastTheLimitOfWorkOnlyTheLatestPartsAreJoinedByOrder() {
+    write(new Random(1), false, 6000);
+    List<WholeTransaction> all = grouped(sequence);
+    all.forEach(this::assertTrueToProducer);
+    Set<Long> joined =
+        all.stream()
+            .filter(WholeTransaction::isByOrder)
+            .map(each -> each.parts().get(0).data().first() / 3)
+            .collect(Collectors.toSet());
+    assertTrue(joined.contains(5999L));
+    assertFalse(joined.contains(0L));
+  }
+
+  @Test
   void timestampsGiveNoDataAnOutcomeAfterCompaction() {
     for (int seed = 0; seed < SEEDS; seed++) {
-      write(new Random(seed), true);
+      write(new Random(seed), true, TRANSACTIONS);
       grouped(sequence).forEach(this::assertTrueToProducer);
       grouped(
               TransactionCoordinatorLog.readAll(List.of(), 1)
@@ -56,7 +73,7 @@ class TraceGroupsTest {
 
   @Test
   void markersThatOneTransactionLostInSeveralPartitionsCountOnce() {
-    write(new Random(1), false);
+    write(new Random(1), false, TRANSACTIONS);
     Lack lack = sequence.get(TRANSACTIONS - 1).isCommit() ? Lack.COMMIT : Lack.ABORT;
     List<LostMarker> lost = new ArrayList<>();
     for (int last = TRANSACTIONS - 1; last < traces.size(); last += TRANSACTIONS) {
@@ -101,11 +118,11 @@ class TraceGroupsTest {
   }
 
   /** Each transaction takes three offsets of each partition. */
-  private void write(Random random, boolean isCompacted) {
+  private void write(Random random, boolean isCompacted, int count) {
     sequence.clear();
     traces.clear();
     long ms = 1_000_000;
-    for (int index = 0; index < TRANSACTIONS; index++) {
+    for (int index = 0; index < count; index++) {
       long beforeMs = ms;
       ms += 80 + random.nextInt(60);
       sequence.add(
