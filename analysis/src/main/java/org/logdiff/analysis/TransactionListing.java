@@ -36,6 +36,7 @@ import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
@@ -170,7 +171,7 @@ public final class TransactionListing {
         return;
       }
       try (Replica replica = opened.get().untilNextStart()) {
-        TransactionPass pass = new TransactionPass(replica);
+        TransactionPass pass = new TransactionPass(replica, true);
         found =
             Optional.of(
                 ReplicaTransactions.of(
@@ -179,7 +180,8 @@ public final class TransactionListing {
         boolean needsMetadata =
             found.get().standstill().isPresent()
                 || replica.lastStop().isKnownClean()
-                || pass.hasInterruptions();
+                || pass.hasInterruptions()
+                || pass.hasGaps();
         ClusterMetadataLog metadata =
             ClusterMetadataLog.read(
                 view, needsMetadata ? choice.logDirs() : List.of(), Set.of(held.topic()));
@@ -189,6 +191,8 @@ public final class TransactionListing {
         Totals totals = found.get().totals();
         if (totals.open() > 0
             || pass.hasInterruptions()
+            || (pass.hasGaps()
+                && LeaderHistory.of(metadata, held, List.of(choice.source())).showsSkips())
             || (totals.aborted() > 0 && !isOnlyOpen())) {
           askCoordinator(choice, replica, pass, metadata);
         }
@@ -227,25 +231,23 @@ public final class TransactionListing {
     ReplicaFacts facts =
         pass.finish(
             new CopyTimes(view, choice.logDirs()).inSyncUntilMs(replica, held, metadata), held);
+    LeaderHistory history = LeaderHistory.of(metadata, held, List.of(choice.source()));
     Outlooks outlooks =
         new Outlooks(
             view,
             Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
-            Stream.concat(
+            InterruptedData.producersAmong(
+                Stream.concat(
                         facts.open().stream().map(OpenData::producerId),
-                        facts.interrupted().stream().map(InterruptedData::producerId))
-                    .collect(Collectors.toSet())
-                ::contains,
+                        LostOnAllJudge.suspects(facts.interrupted(), history).stream()
+                            .map(InterruptedData::producerId))
+                    .collect(Collectors.toSet())),
             others.statePartitions(),
             others.running(),
             names,
             1);
     List<LostOnAll> lost =
-        outlooks.lostOnAll(
-            held,
-            LeaderHistory.of(metadata, held, List.of(choice.source())),
-            facts.interrupted(),
-            List.of(facts.end()));
+        outlooks.lostOnAll(held, history, facts.interrupted(), List.of(facts.end()));
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {
       Outlooks.Judged judged =

@@ -10,8 +10,10 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -19,6 +21,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -33,6 +37,8 @@ class SkippedMarkersTest {
   private static final String METADATA = "__cluster_metadata-0";
   private static final String STATE = "__transaction_state-0";
   private static final String SEGMENT = "00000000000000000000.log";
+
+  private static final Path LOGS = SAMPLE.directory().resolve("stages/logs");
 
   @TempDir Path folder;
 
@@ -160,14 +166,7 @@ class SkippedMarkersTest {
         "Either the coordinator skipped the marker",
         "Abort the open transaction in foo-1");
     assertSays(
-        text(
-            "compare",
-            brokers,
-            "-p",
-            "foo-0",
-            "-v",
-            "--broker-logs",
-            SAMPLE.directory().resolve("stages/logs")),
+        text("compare", brokers, "-p", "foo-0", "-v", "--broker-logs", LOGS),
         "as its broker has logged");
   }
 
@@ -281,7 +280,7 @@ class SkippedMarkersTest {
             "table-0",
             "--plan",
             "--broker-logs",
-            SAMPLE.directory().resolve("stages/logs"),
+            LOGS,
             "--report",
             folder.resolve("page.html"),
             "--incident",
@@ -291,7 +290,8 @@ class SkippedMarkersTest {
         "table-0: INCONSISTENT",
         "the COMMIT marker of transaction \"accounts\"",
         "hid its records within offsets 2-3",
-        "send the lost records again");
+        "Unless an operator wrote that marker in time",
+        "check whether their consumers lack records");
   }
 
   /** The edit is a DeleteRecords up to offset 4, which releases no consumer. */
@@ -299,10 +299,148 @@ class SkippedMarkersTest {
   void aSkippedMarkerIsPlannedAfterItsRecordsAreDeleted() throws IOException {
     List<Path> brokers = without("log-start-offset-checkpoint");
     for (Path broker : brokers) {
-      Files.writeString(broker.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 2 4\n");
+      Files.writeString(broker.resolve("log-start-offset-checkpoint"), "0\n2\nfoo 1 4\nfoo 2 4\n");
     }
     for (String command : List.of("compare", "check", "txns")) {
       assertSays(text(command, brokers, "-p", "foo-2"), "Write the lost COMMIT marker in foo-2");
+    }
+    assertSays(text("compare", brokers, "-p", "foo-1", "--plan"), "--with-deleted");
+  }
+
+  /** The edit is a DeleteRecords up to an offset, which leaves the batches in their segment. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5, 6})
+  void deleteRecordsChangesNeitherTheLossNorItsFingerprint(int logStartOffset) throws IOException {
+    List<Path> brokers = without("log-start-offset-checkpoint");
+    for (Path broker : brokers) {
+      Files.writeString(
+          broker.resolve("log-start-offset-checkpoint"),
+          "0\n3\nfoo 0 %1$d\nfoo 3 %1$d\ntable 0 %1$d\n".formatted(logStartOffset));
+    }
+    for (String partition : List.of("foo-0", "foo-3", "table-0")) {
+      assertEquals(
+          fingerprints(SAMPLE.brokers(), "-p", partition), fingerprints(brokers, "-p", partition));
+    }
+    for (String command : List.of("compare", "check", "txns")) {
+      for (List<Path> given : List.of(brokers, brokers.subList(0, 1))) {
+        String text = text(command, given, "-p", "foo-3");
+        assertSays(text, "the aborted records at offsets 2-3");
+        assertEquals(logStartOffset > 3, text.contains("now below the log start offset"), text);
+        assertFalse(logStartOffset > 3 && text.contains("consumers get aborted"), text);
+      }
+    }
+    String export =
+        "-p table-0 --isolation read_uncommitted --with-deleted --producer 4 --offsets 2..3";
+    assertSays(
+        JsonRun.of(words("compare", brokers, "-p", "table-0")).path("plan").toString(), export);
+    assertSays(
+        text("export", brokers.subList(0, 1), (Object[]) export.split(" ")), "order-2", "order-3");
+  }
+
+  /** Retention leaves the producer's next data, only its next marker, or nothing. */
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5, 6})
+  void aSkipIsReportedAfterRetentionHasDeletedItsSegment(int logStartOffset) throws IOException {
+    List<Path> brokers = SAMPLE.copyTo(folder.resolve("copy")).brokers();
+    for (String partition : List.of("foo-0", "foo-3", "table-0")) {
+      retainFrom(brokers, partition, logStartOffset);
+      for (String command : List.of("compare", "check", "txns")) {
+        for (List<Path> given : List.of(brokers, brokers.subList(0, 1))) {
+          assertSays(
+              text(command, given, "-p", partition),
+              "whether " + partition + " lost a transaction marker of producer");
+        }
+      }
+    }
+    for (Path broker : brokers) {
+      Omissions.remove(broker, METADATA);
+    }
+    assertSays(text("compare", brokers, "-p", "table-0"), "table-0: consistent");
+    for (List<Path> given : List.of(brokers, brokers.subList(0, 1))) {
+      assertSays(
+          text("compare", given, "-p", "table-0", "--broker-logs", LOGS),
+          "table-0: INCONSISTENT",
+          "the COMMIT marker of transaction \"accounts\"",
+          "Unless an operator wrote that marker in time",
+          "check whether their consumers lack records");
+    }
+  }
+
+  /**
+   * Only the producer snapshots show the transaction, and a start has deleted those of some
+   * brokers.
+   */
+  @Test
+  void aReplicaThatHasForgottenTheTransactionIsNotCalledCorrect() throws IOException {
+    List<Path> brokers = SAMPLE.copyTo(folder.resolve("copy")).brokers();
+    retainFrom(brokers, "foo-2", 4);
+    assertSays(
+        text("compare", brokers, "-p", "foo-2"),
+        "foo-2: undetermined",
+        "hidden until they were deleted");
+    String snapshot = "foo-2/00000000000000000005.snapshot";
+    Files.copy(SAMPLE.brokers().get(1).resolve(snapshot), brokers.get(1).resolve(snapshot));
+    assertEquals(List.of(ID), ids("compare", brokers, "foo-2"));
+  }
+
+  @Test
+  void aKnownLossStaysKnownWhileRetentionGoesOn() throws IOException {
+    List<Set<String>> nights = new ArrayList<>();
+    for (int logStartOffset : List.of(6, 900)) {
+      List<Path> brokers = SAMPLE.copyTo(folder.resolve("from-" + logStartOffset)).brokers();
+      retainFrom(brokers, "table-0", logStartOffset);
+      nights.add(fingerprints(brokers, "-p", "table-0", "--broker-logs", LOGS));
+    }
+    assertEquals(1, nights.get(0).size());
+    assertEquals(nights.get(0), nights.get(1));
+  }
+
+  @Test
+  void aLoggedSkipOfWhichNothingElseIsLeftIsNotCalledConsistent() throws IOException {
+    List<Path> brokers = without(STATE);
+    retainFrom(brokers, "table-0", 6);
+    String question = "which transaction lost its marker in table-0";
+    assertSays(
+        text("compare", brokers, "-p", "table-0", "--broker-logs", LOGS),
+        "table-0: undetermined",
+        question);
+    assertFalse(
+        text("compare", SAMPLE.brokers(), "-p", "table-0", "-v", "--broker-logs", LOGS)
+            .contains(question));
+  }
+
+  private static Set<String> fingerprints(List<Path> brokers, Object... options)
+      throws IOException {
+    return Set.copyOf(
+        JsonRun.of(words("compare", brokers, options))
+            .at("/partitions/0/findings")
+            .findValuesAsText("fingerprint"));
+  }
+
+  /** Leaves one segment that begins at an offset after the outage. */
+  private static void retainFrom(List<Path> brokers, String partition, int logStartOffset)
+      throws IOException {
+    for (Path broker : brokers) {
+      Path directory = broker.resolve(partition);
+      Omissions.remove(
+          broker,
+          partition
+              + "/.*(\\.index|timeindex|snapshot"
+              + (logStartOffset > 4 ? "|txnindex)" : ")"));
+      keepBatches(directory, offset -> offset >= logStartOffset);
+      for (String suffix : List.of(".log", ".txnindex")) {
+        Path file = directory.resolve(SEGMENT.replace(".log", suffix));
+        if (Files.exists(file)) {
+          Files.move(file, directory.resolve("%020d".formatted(logStartOffset) + suffix));
+        }
+      }
+      Path epochs = directory.resolve("leader-epoch-checkpoint");
+      String epoch =
+          Files.readAllLines(epochs).stream()
+              .filter(line -> line.endsWith(" 4"))
+              .findFirst()
+              .orElseThrow();
+      Files.writeString(epochs, "0\n1\n" + epoch.replace(" 4", " " + logStartOffset) + "\n");
     }
   }
 

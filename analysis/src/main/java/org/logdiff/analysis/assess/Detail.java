@@ -59,6 +59,10 @@ public record Detail(
     COORDINATOR_LOG_NOT_GIVEN,
     /** The replica's cleaner has removed the records of the transaction whose marker is lost. */
     TRANSACTION_IS_GONE,
+    /** The transaction's first record is below the log start offset. */
+    BEGINS_BELOW_LOG_START,
+    /** So is its last record. */
+    ENDS_BELOW_LOG_START,
     /**
      * Other such transactions fit the same keys, and nothing shows which of them deleted which key.
      */

@@ -30,6 +30,7 @@ final class LostOnAllCheck implements BatchCheck {
   private final ReplicaFindings findings;
   private final Consumer<NotExamined> notes;
   private final Judge judge;
+  private final boolean collectsGaps;
 
   /** The producers that were open at a change of leader, and have had no batch since. */
   private final Set<Long> interrupted = new HashSet<>();
@@ -47,7 +48,9 @@ final class LostOnAllCheck implements BatchCheck {
    */
   record Judged(List<LostOnAll> losses, List<Outlook> outlooks, List<InterruptedData> leaderless) {}
 
-  LostOnAllCheck(ReplicaFindings findings, Consumer<NotExamined> notes, Judge judge) {
+  LostOnAllCheck(
+      ReplicaFindings findings, Consumer<NotExamined> notes, boolean collectsGaps, Judge judge) {
+    this.collectsGaps = collectsGaps;
     this.notes = notes;
     this.findings = findings;
     this.judge = judge;
@@ -56,14 +59,7 @@ final class LostOnAllCheck implements BatchCheck {
   @Override
   public void batch(WalkedBatch batch, WalkedLog before) {
     if (scan == null) {
-      long start = batch.baseOffset();
-      scan =
-          new InterruptionScan(
-              findings.context().replica().logStartOffset(),
-              (after, until) ->
-                  after + 1 < until
-                      && (after + 1 < start || before.gaps().intersects(after + 1, until - 1)),
-              before::hides);
+      scan = scanFrom(batch.baseOffset(), before);
     }
     RecordBatchHeader header = batch.header();
     if (scan.leaderEpoch(batch.baseOffset(), header.partitionLeaderEpoch())) {
@@ -88,6 +84,14 @@ final class LostOnAllCheck implements BatchCheck {
     }
   }
 
+  private InterruptionScan scanFrom(long start, WalkedLog log) {
+    return new InterruptionScan(
+        collectsGaps,
+        (after, until) ->
+            after + 1 < until && (after + 1 < start || log.gaps().intersects(after + 1, until - 1)),
+        log::hides);
+  }
+
   /** Adds the ordinary batches of a producer, of which no check is told. */
   private void catchUp(ProducerState producer) {
     if (producer != null && producer.isOpen()) {
@@ -102,10 +106,10 @@ final class LostOnAllCheck implements BatchCheck {
 
   @Override
   public void end(WalkedLog state) throws IOException {
-    if (scan == null) {
-      return;
-    }
     CheckContext context = findings.context();
+    if (scan == null) {
+      scan = scanFrom(context.replica().logEndOffset(), state);
+    }
     state.open().forEach(this::catchUp);
     Judged judged = judge.of(scan.finish(context.replica()));
     for (LostOnAll loss :

@@ -30,6 +30,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -299,6 +300,8 @@ final class PartitionCheckup {
           new LostOnAllCheck(
               findings,
               notes::add,
+              LeaderHistory.of(metadata, target.source().partition(), List.of(target.source()))
+                  .showsSkips(),
               interrupted ->
                   coordinator.lostOnAll(
                       target.source(), findings.context().replica(), metadata, interrupted)));

@@ -262,6 +262,11 @@ public final class InheritedLosses {
       return;
     }
     Optional<Witness> witness = witness(transaction, next);
+    if (witness.isEmpty()
+        && !transaction.hasData()
+        && ledger.isOpenWithoutMarker(transaction.producerId(), transaction.lastOffset())) {
+      return; // another replica can only have forgotten the transaction
+    }
     if (witness.isEmpty() && notOpen != 0) {
       witness = withoutTrace(transaction, Integer.numberOfTrailingZeros(notOpen), isPassed);
     }
@@ -353,7 +358,7 @@ public final class InheritedLosses {
     for (int s = 0; s < ranges.size(); s++) {
       if (ranges.get(s).end() > transaction.lastOffset()
           && ranges.get(s).start() <= ranges.get(r).end()
-          && !hasOpen(s, transaction)) {
+          && openUntilNextStart(s, transaction.producerId()).isEmpty()) {
         mask |= 1 << s;
       }
     }

@@ -289,6 +289,11 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     return withoutMarker.of(part.producerId(), part.lastOffset()) != Outcome.UNPROVEN;
   }
 
+  /** Whether data is open because no replica has ever had its marker. */
+  boolean isOpenWithoutMarker(long producerId, long offset) {
+    return withoutMarker.of(producerId, offset) == Outcome.OPEN;
+  }
+
   /** The full marker that decides a part on one replica: the producer's next one there. */
   public Optional<ProducerEvent> decidingOn(int replica, TransactionPart part) {
     return endAbove(replica, part.producerId(), part.lastOffset());

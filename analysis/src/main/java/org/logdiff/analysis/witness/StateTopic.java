@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
@@ -40,7 +41,7 @@ final class StateTopic {
   private final Map<Long, List<ProducerRows>> rowsByProducer = new HashMap<>();
 
   private final Map<Integer, StateCoverage> coverage = new HashMap<>();
-  private final Set<TopicPartition> namedPartitions = new HashSet<>();
+  private final Map<TopicPartition, List<long[]>> producersByPartition = new HashMap<>();
   private final List<NotExamined> notes = new ArrayList<>();
 
   /** The indexes of one producer id's entries in one partition's log. */
@@ -54,7 +55,7 @@ final class StateTopic {
   private record Read(
       StateCoverage coverage,
       Map<Long, ProducerRows> rowsByProducer,
-      Set<TopicPartition> namedPartitions,
+      Map<TopicPartition, long[]> producersByPartition,
       List<NotExamined> notes) {}
 
   /**
@@ -102,7 +103,10 @@ final class StateTopic {
     read.rowsByProducer()
         .forEach(
             (id, rows) -> rowsByProducer.computeIfAbsent(id, any -> new ArrayList<>(1)).add(rows));
-    namedPartitions.addAll(read.namedPartitions());
+    read.producersByPartition()
+        .forEach(
+            (named, ids) ->
+                producersByPartition.computeIfAbsent(named, any -> new ArrayList<>()).add(ids));
     notes.addAll(read.notes());
   }
 
@@ -161,19 +165,23 @@ final class StateTopic {
 
   private static Read indexed(StateLog log, LongPredicate isAskedFor, List<NotExamined> notes) {
     Map<Long, IntStream.Builder> rows = new HashMap<>();
-    Set<TopicPartition> named = new HashSet<>();
+    Map<TopicPartition, Set<Long>> named = new HashMap<>();
     for (int row = 0; row < log.entries().size(); row++) {
       CoordinatorEntry entry = log.entries().get(row);
-      for (long producerId : producerIdsOf(entry)) {
+      for (Long producerId : producerIdsOf(entry)) {
         if (isAskedFor.test(producerId)) {
           rows.computeIfAbsent(producerId, id -> IntStream.builder()).add(row);
-          named.addAll(entry.partitions());
+          for (TopicPartition each : entry.partitions()) {
+            named.computeIfAbsent(each, any -> new HashSet<>()).add(producerId);
+          }
         }
       }
     }
     Map<Long, ProducerRows> byProducer = new HashMap<>();
     rows.forEach((id, own) -> byProducer.put(id, new ProducerRows(log, own.build().toArray())));
-    return new Read(log.coverage(), byProducer, named, notes);
+    Map<TopicPartition, long[]> packed = new HashMap<>();
+    named.forEach((each, ids) -> packed.put(each, ids.stream().mapToLong(id -> id).toArray()));
+    return new Read(log.coverage(), byProducer, packed, notes);
   }
 
   /** The end of a transaction that used up the epochs belongs to the previous producer id too. */
@@ -207,7 +215,15 @@ final class StateTopic {
 
   /** Whether an entry has a partition among those of its transaction. */
   boolean names(TopicPartition partition) {
-    return namedPartitions.contains(partition);
+    return producersByPartition.containsKey(partition);
+  }
+
+  /** The producer ids of those entries, in order. */
+  LongStream producerIdsIn(TopicPartition partition) {
+    return producersByPartition.getOrDefault(partition, List.of()).stream()
+        .flatMapToLong(LongStream::of)
+        .sorted()
+        .distinct();
   }
 
   List<NotExamined> notes() {

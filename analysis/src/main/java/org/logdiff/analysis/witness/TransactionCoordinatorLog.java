@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
@@ -189,6 +190,12 @@ public final class TransactionCoordinatorLog {
   /** Whether an entry that is left has a partition among those of its transaction. */
   public boolean names(TopicPartition partition) {
     return topic.names(partition);
+  }
+
+  /** The producer ids of those entries, in order. */
+  @Internal
+  public LongStream producerIdsIn(TopicPartition partition) {
+    return topic.producerIdsIn(partition);
   }
 
   /** All entries about a producer id, in order; empty if none is left. */

@@ -80,6 +80,19 @@ class AlignmentLawTest {
   }
 
   @Test
+  void aGapHeldAllThatCertainlyVanishedThereAndOnlyWhatPerhapsDid() {
+    int vanished = 0;
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + LIVES / 4; seed++) {
+      for (BusyProducer.Vanished gap : new BusyProducer(seed).vanished()) {
+        vanished += gap.certain().size();
+        assertTrue(gap.truly().containsAll(gap.certain()), "too many in seed " + seed);
+        assertTrue(gap.possible().containsAll(gap.truly()), "too few in seed " + seed + ": " + gap);
+      }
+    }
+    assertTrue(vanished > 0);
+  }
+
+  @Test
   void theMarkerBeforeAGapIsNotThatOfATransactionWhoseSkipIsLogged() {
     List<LoggedTransaction> sequence =
         IntStream.range(0, 3)

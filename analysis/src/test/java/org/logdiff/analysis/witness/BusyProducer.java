@@ -1,17 +1,22 @@
 package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.leaderless.BatchesAround;
 import org.logdiff.analysis.transaction.leaderless.RecentBatches;
 import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.Match;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.witness.alignment.TransactionAlignment;
@@ -28,6 +33,13 @@ final class BusyProducer {
   /** A batch of the partition, and the truth about its transaction. */
   record Written(ProducerEvent event, int leaderEpoch, boolean isCommit, boolean hasMarker) {}
 
+  /** A transaction's batches, if it has any, lie from one offset to below another. */
+  record Place(long fromOffset, long untilOffset) {}
+
+  /** The transactions that alignments put between two batches, and those that were there. */
+  record Vanished(Set<Long> certain, Set<Long> truly, Set<Long> possible) {}
+
+  private final Map<Long, Place> placesByStartMs = new HashMap<>();
   private final Random random;
   private final Coordinator coordinator;
   private final boolean isOfProtocol2;
@@ -83,6 +95,8 @@ final class BusyProducer {
 
   private void transaction(boolean writes, boolean isCommit, boolean hasMarker) {
     coordinator.begin("foo-0");
+    long startMs = coordinator.nowMs();
+    long fromOffset = log.size();
     if (writes) {
       append(ProducerEvent.Kind.DATA, random.nextInt(Integer.MAX_VALUE), isCommit, hasMarker);
     }
@@ -97,6 +111,7 @@ final class BusyProducer {
           true);
     }
     coordinator.complete(isCommit);
+    placesByStartMs.put(startMs, new Place(fromOffset, log.size()));
   }
 
   private void append(
@@ -167,6 +182,42 @@ final class BusyProducer {
       }
     }
     return outcomes;
+  }
+
+  /** For each gap that follows no open data. A transaction is named by the time of its start. */
+  List<Vanished> vanished() {
+    RecentBatches recent = new RecentBatches((after, before) -> after + 1 < before);
+    left.stream().limit(150).forEach(each -> recent.add(each.event(), each.leaderEpoch()));
+    List<ProducerBatch> batches = recent.finish();
+    List<LoggedTransaction> sequence = history.sequenceIn(FOO);
+    TransactionAlignment alignment =
+        new TransactionAlignment(
+            sequence, batches, LeaderChanges.UNKNOWN, isCopiedLast ? Long.MAX_VALUE : -1);
+    List<Vanished> all = new ArrayList<>();
+    for (int i = 0; i < batches.size(); i++) {
+      long from = i == 0 ? 0 : batches.get(i - 1).lastOffset() + 1;
+      long until = batches.get(i).firstOffset();
+      if (from < until && (i == 0 || !batches.get(i - 1).isData())) {
+        Set<Long> truly = new HashSet<>(startsOf(sequence));
+        truly.removeIf(
+            ms ->
+                placesByStartMs.get(ms).fromOffset() < from
+                    || placesByStartMs.get(ms).untilOffset() > until);
+        all.add(
+            new Vanished(
+                startsOf(alignment.vanishedAt(from, any -> false)),
+                truly,
+                startsOf(alignment.perhapsVanishedAt(from))));
+      }
+    }
+    return all;
+  }
+
+  private static Set<Long> startsOf(List<LoggedTransaction> transactions) {
+    return transactions.stream()
+        .filter(each -> each.kind() == LoggedTransaction.Kind.REGISTERED)
+        .map(each -> each.times().startMs())
+        .collect(Collectors.toSet());
   }
 
   /** Aligns what is left of the producer's last batches. */

@@ -16,6 +16,7 @@ import org.logdiff.format.internal.TransactionStatus;
  * states it writes, and knows the truth about each transaction.
  */
 final class Coordinator {
+  private static final long MARKERS_MS = 20;
   private static final Path LOG_DIR = Path.of("kafka1");
 
   static final long FIRST_PRODUCER_ID = 1_000;
@@ -148,7 +149,7 @@ final class Coordinator {
   }
 
   Coordinator complete(boolean isCommit) {
-    nowMs += 20;
+    nowMs += MARKERS_MS;
     long previous = producerId;
     if (epoch == Short.MAX_VALUE) {
       producerId++;
@@ -179,7 +180,8 @@ final class Coordinator {
                 60_000,
                 (byte) status.id(),
                 List.copyOf(partitions),
-                nowMs,
+                // A coordinator prepares the Complete entry before it sends the markers.
+                status.isComplete() ? nowMs - MARKERS_MS : nowMs,
                 startMs,
                 (short) (status == TransactionStatus.EMPTY ? 0 : protocol),
                 List.of())));

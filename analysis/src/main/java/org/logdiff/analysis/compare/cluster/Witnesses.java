@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -42,12 +40,12 @@ import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.health.ReplicaAge;
-import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
+import org.logdiff.analysis.transaction.leaderless.UnmatchedSkips;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -294,21 +292,29 @@ public final class Witnesses {
     };
   }
 
-  /** The markers that all replicas lack. The coordinators' logs are read only for a suspect. */
+  /** A partition's times without a leader, and the skips that the text logs show. */
+  public LeaderHistory leaderHistoryOf(TopicPartition partition, List<ReplicaSource> sources)
+      throws IOException {
+    LeaderHistory history = LeaderHistory.of(metadata(), partition, sources);
+    return given.brokerLogs().isPresent() && !areLogsForeign()
+        ? history.withSkips(given.brokerLogs().get().skippedMarkers(partition))
+        : history;
+  }
+
+  /**
+   * The markers that all replicas lack. The coordinators' logs are read only for a suspect.
+   *
+   * @param questions takes the note about a logged skip whose transaction is unknown
+   */
   public List<LostOnAll> lostOnAll(
       TopicPartition partition,
       List<ReplicaSource> sources,
       List<Replica> replicas,
-      OutlookSource.Interruptions interrupted)
+      OutlookSource.Interruptions interrupted,
+      Consumer<NotExamined> questions)
       throws IOException {
-    LeaderHistory history = LeaderHistory.of(metadata(), partition, sources);
-
-    if (given.brokerLogs().isPresent() && !areLogsForeign()) {
-      history = history.withSkips(given.brokerLogs().get().skippedMarkers(partition));
-    }
-    List<InterruptedData> suspects =
-        LostOnAllJudge.suspects(
-            withDeleted(interrupted.find(history), replicas, partition), history);
+    LeaderHistory history = leaderHistoryOf(partition, sources);
+    List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted.find(history), history);
     if (suspects.isEmpty()) {
       return List.of();
     }
@@ -323,30 +329,12 @@ public final class Witnesses {
                             .inSyncMs(),
                         suspects))
             .toList();
-    return new LostOnAllJudge(
-            partition, history, ends, coordinator().forOneTask(), siblings.wordFor(partition))
-        .judge(suspects);
-  }
-
-  /** A comparison begins at the log start, but the first segment may still have deleted batches. */
-  private static List<InterruptedData> withDeleted(
-      List<InterruptedData> compared, List<Replica> replicas, TopicPartition partition)
-      throws IOException {
-    if (compared.stream()
-        .noneMatch(each -> each.remains() == InterruptedData.Remains.PRODUCER_STATE)) {
-      return compared;
-    }
-    Replica longest = Collections.max(replicas, Comparator.comparingLong(Replica::logEndOffset));
-    List<InterruptedData> whole =
-        TransactionPass.over(longest, bytes -> {}).finish(-1, partition).interrupted();
-    return compared.stream()
-        .flatMap(
-            data ->
-                data.remains() != InterruptedData.Remains.PRODUCER_STATE
-                    ? Stream.of(data)
-                    : whole.stream()
-                        .filter(each -> each.producerId() == data.producerId() && each.isOpen()))
-        .toList();
+    LostOnAllJudge judge =
+        new LostOnAllJudge(
+            partition, history, ends, coordinator().forOneTask(), siblings.wordFor(partition));
+    List<LostOnAll> losses = judge.judge(suspects);
+    new UnmatchedSkips(judge, losses).question().ifPresent(questions);
+    return losses;
   }
 
   private record CoordinatorOfPartition(

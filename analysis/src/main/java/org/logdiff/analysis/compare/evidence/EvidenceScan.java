@@ -227,12 +227,13 @@ public final class EvidenceScan implements AutoCloseable {
         new ComparedInterruptions(
             replicas, ranges, survey.byProducer, survey.firstBatchOffset, survey.nobody);
     word = new SecondOpinion(coordinator, request.siblings(), new BatchesAround(compared));
-    if (survey.hasTransactions()
-        || replicas.stream()
-            .anyMatch(
-                each -> InheritedTransactions.of(each.untilNextStart()).oldest().isPresent())) {
-      lostOnAll = request.lostOnAll().among(compared::find);
-    }
+    boolean hasTransactions =
+        survey.hasTransactions()
+            || replicas.stream()
+                .anyMatch(
+                    each -> InheritedTransactions.of(each.untilNextStart()).oldest().isPresent());
+    lostOnAll =
+        request.lostOnAll().among(history -> compared.find(history, hasTransactions), notes::add);
     long[] stable = readTransactions();
     PartitionContext context =
         new PartitionContext(

@@ -254,7 +254,9 @@ public record OpenOnAll(
               .findFirst();
       if (onSome.isPresent() && outlook.waiting() != Outlook.Waiting.HELPS) {
         findings.addAll(truncated.of(onSome.get()));
-      } else if (!outlook.lostOnAll().isEmpty() || hasNoLeaderToAskFor(producerId)) {
+      } else if (!outlook.lostOnAll().isEmpty()
+          || outlook.reason() == Outlook.Reason.ENTRY_OLDER
+          || hasNoLeaderToAskFor(producerId)) {
         judged.add(outlook);
       }
     }

@@ -255,7 +255,8 @@ public final class PartitionJob {
                 () -> witnesses.transactionUseIn(partition),
                 witnesses.siblings().wordFor(partition),
                 this::outlookOf,
-                interrupted -> witnesses.lostOnAll(partition, sources, replicas, interrupted),
+                (interrupted, questions) ->
+                    witnesses.lostOnAll(partition, sources, replicas, interrupted, questions),
                 cluster,
                 replica ->
                     new ForeignLogs(view, work.logDirs().keySet(), witnesses.metadata())

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.PartitionCoverage;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
@@ -60,8 +59,11 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
         return Optional.empty();
       }
       try (Replica replica = opened.get().untilNextStart()) {
+        LeaderHistory history = witnesses.leaderHistoryOf(source.partition(), List.of(source));
         Optional<PartitionDraft> draft =
-            mayLackMarker(replica) ? examine(replica, given, notes) : Optional.empty();
+            mayLackMarker(replica, history)
+                ? examine(replica, history, given, notes)
+                : Optional.empty();
         if (draft.isPresent()) {
           completion.addTo(draft.get(), replica);
         }
@@ -72,12 +74,12 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     }
   }
 
-  private boolean mayLackMarker(Replica replica) {
+  private boolean mayLackMarker(Replica replica, LeaderHistory history) {
     return InternalTopic.of(source.partition().topic()).stream()
             .allMatch(InternalTopic.CONSUMER_OFFSETS::equals)
-        && LeaderHistory.of(witnesses.metadata(), source.partition(), List.of(source))
-            .mayHaveLostMarker(replica.leaderEpochs())
+        && history.mayHaveLostMarker(replica)
         && (replica.snapshots().isEmpty()
+            || !history.skips().isEmpty()
             || replica.snapshots().stream()
                 .flatMap(snapshot -> snapshot.state().producerEntries().stream())
                 .anyMatch(entry -> entry.hasOpenTransaction() || entry.coordinatorEpoch() >= 0)
@@ -85,13 +87,17 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
   }
 
   private Optional<PartitionDraft> examine(
-      Replica replica, GivenBrokers given, List<NotExamined> notes) throws IOException {
+      Replica replica, LeaderHistory history, GivenBrokers given, List<NotExamined> notes)
+      throws IOException {
     TopicPartition partition = source.partition();
     List<Replica> one = List.of(replica);
-    ReplicaFacts facts = TransactionPass.over(replica, bytes -> {}).finish(-1, partition);
+    ReplicaFacts facts =
+        TransactionPass.over(replica, history.showsSkips(), bytes -> {}).finish(-1, partition);
+    List<NotExamined> questions = new ArrayList<>();
     List<LostOnAll> losses =
-        witnesses.lostOnAll(partition, List.of(source), one, history -> facts.interrupted());
-    if (losses.isEmpty()) {
+        witnesses.lostOnAll(
+            partition, List.of(source), one, any -> facts.interrupted(), questions::add);
+    if (losses.isEmpty() && questions.isEmpty()) {
       return Optional.empty();
     }
     List<Outlook> open =
@@ -109,11 +115,8 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
             .orElse(null);
     List<Finding> findings =
         new LostOnAllFindings(partition.toString(), topicId, one).of(losses, open);
-    List<NotExamined> questions =
-        Stream.concat(
-                losses.stream().flatMap(each -> each.question(partition.toString()).stream()),
-                LostOnAllFindings.unconfirmed(partition.toString(), losses, open).stream())
-            .toList();
+    losses.forEach(each -> each.question(partition.toString()).ifPresent(questions::add));
+    questions.addAll(LostOnAllFindings.unconfirmed(partition.toString(), losses, open));
     if (questions.isEmpty()
         && findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
       return Optional.empty();

@@ -43,13 +43,18 @@ record LostOnAllWords(Subject subject) {
             .say(
                 "Each command writes the records of one transaction into a new folder. The cleaner removes hidden records at its next pass. If a file lacks records, run the command on the other replicas, and on any earlier copy.",
                 exports(subject.targets(), any -> true, LostOnAllWords::ownRecords));
-    if (subject.has(Provision.SAVE_REPLACED_VALUES)) {
+    List<Command> earlier =
+        exports(
+            subject.targets(Provision.SAVE_REPLACED_VALUES),
+            each ->
+                each.detail().has(Fact.REPLACED_BY_COMMIT)
+                    && recordsOf(each).first() > 0
+                    && !each.detail().has(Fact.BEGINS_BELOW_LOG_START),
+            LostOnAllWords::earlierValues);
+    if (!earlier.isEmpty()) {
       advice.say(
           "In a compacted topic, the cleaner also removes the committed values that the served records have replaced. This saves the value that each key had before.",
-          exports(
-              subject.targets(Provision.SAVE_REPLACED_VALUES),
-              each -> each.detail().has(Fact.REPLACED_BY_COMMIT) && recordsOf(each).first() > 0,
-              LostOnAllWords::earlierValues));
+          earlier);
     }
     return advice.build();
   }
@@ -87,10 +92,18 @@ record LostOnAllWords(Subject subject) {
     OffsetRange records = recordsOf(finding);
     return new Selection(
         List.of(
-            "--isolation read_uncommitted",
+            allRecordsOf(List.of(finding)),
             "--producer " + finding.producerId(),
             "--offsets " + records.first() + ".." + records.last()),
         finding.detail().has(Fact.REPLACED_BY_COMMIT) ? "served" : "hidden");
+  }
+
+  /** The options with which an export has the findings' records, whatever their outcome. */
+  static String allRecordsOf(List<Finding> findings) {
+    return "--isolation read_uncommitted"
+        + (findings.stream().anyMatch(each -> each.detail().has(Fact.BEGINS_BELOW_LOG_START))
+            ? " --with-deleted"
+            : "");
   }
 
   private static Selection earlierValues(Finding finding) {
@@ -108,8 +121,11 @@ record LostOnAllWords(Subject subject) {
     return new AdviceBuilder(
             "Have the applications' teams "
                 + (isAny(Fact.REPLACED_BY_COMMIT) || isAny(Fact.REPLACED_BY_ABORT)
-                    ? "correct the saved records of "
-                    : "send the lost records again to ")
+                    ? (subject.findings().stream()
+                            .anyMatch(each -> KindTable.of(each).lack().isKnownMarker())
+                        ? "correct the saved records of "
+                        : "check the saved records of ")
+                    : "check whether their consumers lack records of ")
                 + subject.partitions()
                 + (subject.isBrief() ? "" : "; no rebuild or marker helps"))
         .sayIf(
@@ -117,8 +133,13 @@ record LostOnAllWords(Subject subject) {
                 .anyMatch(each -> !KindTable.of(each).lack().isKnownMarker()),
             "Where the outcome is not known, compare again with the log dirs of all brokers, or ask the application's team. The records can be of two transactions with different outcomes. If the later marker has the right type, nothing is wrong.")
         .sayIf(
+            hasOrdinaryTopic
+                && subject.findings().stream()
+                    .anyMatch(each -> each.detail().has(Fact.BEGINS_BELOW_LOG_START)),
+            "Records below the log start offset have expired or were deleted on purpose. They matter only to consumers that read that part of the log earlier, so write nothing for them unless those consumers need it.")
+        .sayIf(
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_COMMIT),
-            "Consumers get the aborted records in served.jsonl. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, write the earlier value or a tombstone for each key that was not written since.")
+            "Consumers may have read the aborted records in served.jsonl. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, write the earlier value or a tombstone for each key that was not written since.")
         .sayIf(
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_ABORT),
             "No read_committed consumer gets the committed records in hidden.jsonl. Produce them again, except where a key has a newer value. logdiff export --as kcat or --as console-producer writes them in that form.")
@@ -126,7 +147,7 @@ record LostOnAllWords(Subject subject) {
             hasOrdinaryTopic
                 && subject.findings().stream()
                     .anyMatch(each -> each.detail().has(Fact.TRANSACTION_IS_GONE)),
-            "Where the records are gone, only the application or an earlier copy has them. logdiff txns --producer lists the transaction's records in its other partitions. Send no key again that has a newer value.")
+            "Where the records are gone, the files do not show an earlier repair, and the finding has a new fingerprint. If the marker was written by hand, or the records were already sent again, send nothing. Otherwise only the application, tiered storage or an earlier copy has them. logdiff txns --transactional-id lists the transaction's records in its other partitions. Send no key again that has a newer value.")
         .sayIf(
             subject.has(Provision.CORRECT_COMMITTED_OFFSETS),
             "Never produce to __consumer_offsets. Its records are offset commits, so a group may have skipped or repeated input. Check those groups, and reset their offsets with kafka-consumer-groups.sh if needed.")

@@ -273,7 +273,7 @@ record TransactionWords(Subject subject) {
         .map(
             target ->
                 export(target)
-                    .and("--isolation read_uncommitted")
+                    .and(LostOnAllWords.allRecordsOf(target.findings()))
                     .and("--offsets " + target.startOffsets().get(0) + "..")
                     .and("--out " + BrokerFiles.newFolder(target.partition()) + "/open.jsonl"))
         .toList();

@@ -18,7 +18,9 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.Outcomes;
@@ -68,7 +70,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     Set<Bytes> keys = Set.of();
     List<String> withRecords = new ArrayList<>();
     for (Replica replica : replicas) {
-      Set<Bytes> own = keysOf(loss, replica);
+      Set<Bytes> own = loss.isDataGone() ? Set.of() : keysOf(loss, replica);
       if (!own.isEmpty()) {
         withRecords.add(replica.name());
       }
@@ -94,14 +96,16 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                 topicId,
                 loss.isDataGone() ? "producer " + loss.producerId() : "",
                 null,
-                loss.offsets().last()),
+                loss.hasNoPlaceInLog() ? loss.completedMs() : loss.offsets().last()),
             null,
             loss.summary())
         .confidence(
             loss.isOpen() || !loss.proof().assumptions().isEmpty()
                 ? Confidence.INFERRED
                 : Confidence.DERIVED)
-        .at(startOffset)
+        .among(
+            loss.isDataGone() ? null : startOffset,
+            List.of(loss.isDataGone() ? loss.offsets() : new OffsetRange(startOffset, startOffset)))
         .event(loss.event())
         .records(loss.isDataGone() ? List.of() : List.of(loss.offsets()))
         .producerId(loss.producerId())
@@ -125,6 +129,8 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
         .detail(
             detail
                 .with(Fact.TRANSACTION_IS_GONE, loss.isDataGone())
+                .with(Fact.BEGINS_BELOW_LOG_START, loss.offsets().first() < loss.logStartOffset())
+                .with(Fact.ENDS_BELOW_LOG_START, loss.isBelowLogStart())
                 .with(Fact.LACKS_COMMIT, Boolean.TRUE.equals(loss.isCommit()))
                 .with(Fact.LACKS_ABORT, Boolean.FALSE.equals(loss.isCommit()))
                 .with(
@@ -144,11 +150,36 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
         outlooks.stream().flatMap(each -> each.lostOnAll().stream()));
   }
 
-  /** The notes about open data whose transaction is complete, and that gets no finding. */
+  /** The notes about open data whose transaction may be complete, and that gets no finding. */
   public static List<NotExamined> unconfirmed(
       String partition, List<LostOnAll> losses, List<Outlook> outlooks) {
+    // A broker forgets an open transaction if it starts without a snapshot above the log start.
+    Stream<NotExamined> forgotten =
+        losses.stream()
+            .filter(
+                loss ->
+                    loss.isOpen()
+                        && loss.isProven()
+                        && loss.isBelowLogStart()
+                        && Boolean.TRUE.equals(loss.isCommit()))
+            .filter(
+                loss ->
+                    outlooks.stream()
+                        .noneMatch(each -> each.data().producerId() == loss.producerId()))
+            .map(
+                loss ->
+                    LostOnAll.question(
+                        partition,
+                        loss.producerId(),
+                        loss.offsets(),
+                        "the committed records were deleted while they still lacked their marker, so ask the application's team to check for missing records"));
+    return Stream.concat(forgotten, perhapsStuck(partition, losses, outlooks)).toList();
+  }
+
+  private static Stream<NotExamined> perhapsStuck(
+      String partition, List<LostOnAll> losses, List<Outlook> outlooks) {
     return losses.stream()
-        .filter(loss -> loss.isOpen() && loss.completedMs() != null)
+        .filter(LostOnAll::isOpen)
         .filter(loss -> outlooks.stream().anyMatch(each -> leavesOpen(each, loss)))
         .map(
             loss ->
@@ -156,12 +187,20 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                     partition,
                     loss.producerId(),
                     loss.offsets(),
-                    "the coordinator has completed the transaction, and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers"))
-        .toList();
+                    (loss.completedMs() == null
+                            ? "the coordinator runs no such transaction"
+                            : "the coordinator has completed the transaction")
+                        + ", and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers"));
   }
 
   private static boolean leavesOpen(Outlook outlook, LostOnAll loss) {
-    return outlook.data().producerId() == loss.producerId()
+    if (outlook.data().producerId() != loss.producerId()) {
+      return false;
+    }
+    if (outlook.reason() == Outlook.Reason.ENTRY_OLDER) {
+      return loss.event() == LifeEvent.NO_LEADER;
+    }
+    return loss.completedMs() != null
         && (outlook.lostOnAll().isEmpty()
             ? outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY
             : outlook.lostOnAll().stream().noneMatch(loss::isSame));

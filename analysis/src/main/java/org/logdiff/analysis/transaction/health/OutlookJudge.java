@@ -159,7 +159,11 @@ public final class OutlookJudge {
   private boolean isConfirmed(LostOnAll loss, Reason otherwise) {
     return switch (loss.doubt()) {
       case NONE -> true;
-      case MAY_HAVE_GONE_ON, MAY_HAVE_MISSED_MARKER, MAY_HAVE_HAD_MARKER, MAY_HAVE_HAD_NO_DATA ->
+      case MAY_HAVE_GONE_ON,
+          MAY_HAVE_MISSED_MARKER,
+          MAY_HAVE_HAD_MARKER,
+          MAY_HAVE_HAD_NO_DATA,
+          NEXT_MARKER_IS_UNKNOWN ->
           false;
       case MAY_STILL_COME ->
           OVER.contains(otherwise)

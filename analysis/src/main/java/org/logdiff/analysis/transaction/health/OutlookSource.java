@@ -2,8 +2,10 @@ package org.logdiff.analysis.transaction.health;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
@@ -29,6 +31,7 @@ public interface OutlookSource {
 
   /** Finds the markers that all replicas lack. */
   interface Losses {
-    List<LostOnAll> among(Interruptions interrupted) throws IOException;
+    List<LostOnAll> among(Interruptions interrupted, Consumer<NotExamined> questions)
+        throws IOException;
   }
 }

@@ -68,11 +68,14 @@ public final class TransactionPass {
   /** The transaction with which the last stable offset began to be held back. */
   private RunningTransaction firstHolder;
 
-  public TransactionPass(Replica replica) {
+  /**
+   * @param collectsGaps see {@link InterruptionScan}
+   */
+  public TransactionPass(Replica replica, boolean collectsGaps) {
     this.replica = replica;
     interruptions =
         new InterruptionScan(
-            replica.logStartOffset(),
+            collectsGaps,
             (after, before) -> absentUntil > after + 1,
             (after, before) -> damagedAt > after);
     inherited = InheritedTransactions.of(replica);
@@ -85,7 +88,13 @@ public final class TransactionPass {
    * @throws IOException if the disk fails
    */
   public static TransactionPass over(Replica replica, LongConsumer bytesRead) throws IOException {
-    TransactionPass pass = new TransactionPass(replica);
+    return over(replica, false, bytesRead);
+  }
+
+  /** The same for a caller that also looks for the skipped markers of data that is gone. */
+  public static TransactionPass over(Replica replica, boolean collectsGaps, LongConsumer bytesRead)
+      throws IOException {
+    TransactionPass pass = new TransactionPass(replica, collectsGaps);
     SegmentCursor batch = new SegmentCursor();
 
     for (Segment segment : replica.segments()) {
@@ -399,5 +408,10 @@ public final class TransactionPass {
   /** Whether the pass has met a transaction that may have lost its marker in a change of leader. */
   public boolean hasInterruptions() {
     return interruptions.hasFoundAny();
+  }
+
+  /** Whether any offset from 0 on has no batch. */
+  public boolean hasGaps() {
+    return absentUntil > 0 || Math.max(0, nextOffset) < replica.logEndOffset();
   }
 }

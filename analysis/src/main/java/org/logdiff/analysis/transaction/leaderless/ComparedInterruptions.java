@@ -16,6 +16,7 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.EventsByProducer;
+import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 
 /**
@@ -32,45 +33,117 @@ public record ComparedInterruptions(
     long firstBatchOffset,
     OffsetRanges nobody) {
 
-  /** A healthy log needs only the transactions that were open at a change of leader. */
-  public List<InterruptedData> find(LeaderHistory history) throws IOException {
+  /**
+   * A healthy log needs only the transactions that were open at a change of leader.
+   *
+   * @param hasTransactions whether a batch from the log start on or a producer snapshot has any
+   */
+  public List<InterruptedData> find(LeaderHistory history, boolean hasTransactions)
+      throws IOException {
+    long deletedUntil = deletedUntil(history);
     boolean needsAll =
-        history.showsSkips()
-            && (history.hasCutOffLeader()
-                || firstBatchOffset > 0
-                || nobody.intersects(0, Long.MAX_VALUE));
+        deletedUntil > 0
+            || (history.showsSkips()
+                && (history.hasCutOffLeader()
+                    || firstBatchOffset > 0
+                    || nobody.intersects(0, Long.MAX_VALUE)));
+    if (needsAll) {
+      return scan(
+          history.showsSkips(),
+          deletedUntil,
+          (scan, visitor) -> events.forEachOf(id -> true, visitor));
+    }
+    if (!hasTransactions) {
+      return List.of();
+    }
     Set<Long> suspects =
         LostOnAllJudge.suspects(
-                scan((scan, visitor) -> events.forEachOpenAt(scan::nextChangeAbove, visitor)),
+                scan(
+                    false,
+                    0,
+                    (scan, visitor) -> events.forEachOpenAt(scan::nextChangeAbove, visitor)),
                 history)
             .stream()
             .map(InterruptedData::producerId)
             .collect(Collectors.toSet());
-    return needsAll || !suspects.isEmpty()
-        ? scan(
-            (scan, visitor) -> events.forEachOf(id -> needsAll || suspects.contains(id), visitor))
-        : List.of();
+    return suspects.isEmpty()
+        ? List.of()
+        : scan(false, 0, (scan, visitor) -> events.forEachOf(suspects::contains, visitor));
   }
 
-  private List<InterruptedData> scan(BiConsumer<InterruptionScan, Consumer<ProducerEvent>> batches)
+  /**
+   * Up to where the deleted batches are needed; 0 if no later change of leader can have cost a
+   * marker.
+   */
+  private long deletedUntil(LeaderHistory history) throws IOException {
+    long untilOffset = 0;
+    for (Replica replica : replicas) {
+      if (BatchesBelowLogStart.areIn(replica)
+          && (hasOpenAtLogStart(replica) || mayHaveLostMarker(replica, history))) {
+        untilOffset = Math.max(untilOffset, replica.logStartOffset());
+      }
+    }
+    return untilOffset;
+  }
+
+  private static boolean hasOpenAtLogStart(Replica replica) {
+    return InheritedTransactions.of(replica.untilNextStart()).producers().stream()
+        .anyMatch(each -> each.lastOffset() < replica.logStartOffset());
+  }
+
+  /**
+   * A follower's log often starts inside a segment. So unless an outage is on record, a change of
+   * leader counts only up to the end of the next segment.
+   */
+  private static boolean mayHaveLostMarker(Replica replica, LeaderHistory history)
       throws IOException {
-    Replica longest = longest();
+    int firstEpoch = epochFrom(replica, replica.segments().get(0).baseOffset(), new BatchLocator());
+    long untilOffset =
+        history.showsSkips() || replica.segments().size() < 3
+            ? replica.logEndOffset()
+            : replica.segments().get(2).baseOffset();
+    int latestEpoch = replica.leaderEpochs().epochAt(untilOffset).orElse(Integer.MAX_VALUE);
+    return firstEpoch < latestEpoch && history.mayLoseMarkers(firstEpoch, latestEpoch);
+  }
+
+  private List<InterruptedData> scan(
+      boolean collectsGaps,
+      long deletedUntil,
+      BiConsumer<InterruptionScan, Consumer<ProducerEvent>> batches)
+      throws IOException {
+    BatchesBelowLogStart deleted = new BatchesBelowLogStart(replicas, ranges, deletedUntil);
+
     InterruptionScan scan =
         new InterruptionScan(
-            longest.logStartOffset(),
-            gaps(),
-            (after, before) ->
-                ranges.stream()
-                    .allMatch(range -> !range.covers(before - 1) || range.mayHide(after, before)));
+            collectsGaps,
+            deleted.gapsBelow(gaps()),
+            (after, before) -> before > deletedUntil && isUnreadable(after, before));
+    deleted.addTo(scan);
     leaderEpochStarts().forEach((epoch, offset) -> scan.leaderEpoch(offset, epoch));
     batches.accept(
         scan,
         event -> {
-          if (event.kind() != ProducerEvent.Kind.DATA || isInSharedLog(event, ranges)) {
+          boolean isData = event.kind() == ProducerEvent.Kind.DATA;
+          if (event.lastOffset() >= deletedUntil && (!isData || isInSharedLog(event, ranges))) {
             scan.batch(event);
           }
         });
-    return scan.finish(longest);
+    // A replica forgets a transaction if it starts without a snapshot above its log start.
+    for (int r = 0; r < replicas.size(); r++) {
+      if (ranges.get(r).end() == longest().logEndOffset()) {
+        scan.collectDeleted(replicas.get(r).untilNextStart());
+      }
+    }
+    return scan.finish(longest());
+  }
+
+  /** The offsets below the log start are a gap, and no damage. */
+  private boolean isUnreadable(long after, long before) {
+    List<ReplicaRange> covering =
+        ranges.stream().filter(range -> range.covers(before - 1)).toList();
+    return covering.isEmpty()
+        ? before > longest().logStartOffset()
+        : covering.stream().allMatch(range -> range.mayHide(after, before));
   }
 
   private Replica longest() {

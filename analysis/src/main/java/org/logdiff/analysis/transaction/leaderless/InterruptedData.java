@@ -2,6 +2,8 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.LongPredicate;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
@@ -18,6 +20,7 @@ import org.logdiff.analysis.witness.alignment.ProducerBatch;
  * @param isEndedBySameLeader whether the next marker came before the change of leader, as the last
  *     one of the producer
  * @param batches the producer's batches around the data
+ * @param producersInLog empty unless the producer id is {@link #OTHER_PRODUCERS}
  */
 public record InterruptedData(
     long producerId,
@@ -29,7 +32,11 @@ public record InterruptedData(
     boolean showsProtocol2,
     boolean isEndedBySameLeader,
     Remains remains,
-    List<ProducerBatch> batches) {
+    List<ProducerBatch> batches,
+    Set<Long> producersInLog) {
+
+  /** Stands for each producer that has no batch left in the log. */
+  private static final long OTHER_PRODUCERS = -1;
 
   /** What is left of the data. */
   public enum Remains {
@@ -93,6 +100,48 @@ public record InterruptedData(
     }
   }
 
+  /** The data that a producer may have had in a gap. */
+  static InterruptedData goneFrom(
+      Stretch gap, long producerId, Marker markerBefore, List<ProducerBatch> batches) {
+    return new InterruptedData(
+        producerId,
+        (short) -1,
+        List.of(gap),
+        markerBefore,
+        null,
+        false,
+        false,
+        false,
+        Remains.NOTHING,
+        batches,
+        Set.of());
+  }
+
+  /** The same for the producers that only the coordinators' logs can name. */
+  static InterruptedData ofOtherProducers(Stretch gap, Set<Long> producersInLog) {
+    return new InterruptedData(
+        OTHER_PRODUCERS,
+        (short) -1,
+        List.of(gap),
+        null,
+        null,
+        false,
+        false,
+        false,
+        Remains.NOTHING,
+        List.of(),
+        producersInLog);
+  }
+
+  boolean isOfOtherProducers() {
+    return producerId == OTHER_PRODUCERS;
+  }
+
+  /** Whose entries in the coordinators' logs are needed to judge data with these producer ids. */
+  public static LongPredicate producersAmong(Set<Long> producerIds) {
+    return id -> producerIds.contains(OTHER_PRODUCERS) || producerIds.contains(id);
+  }
+
   public boolean isOpen() {
     return nextMarker == null;
   }
@@ -122,19 +171,7 @@ public record InterruptedData(
                     .filter(next -> next.firstOffset() > each.offsets.last())
                     .limit(1)
                     .map(next -> each.gapUntil(next.firstOffset())))
-        .map(
-            gap ->
-                new InterruptedData(
-                    producerId,
-                    epoch,
-                    List.of(gap),
-                    markerBefore,
-                    null,
-                    false,
-                    false,
-                    false,
-                    Remains.NOTHING,
-                    batches))
+        .map(gap -> goneFrom(gap, producerId, markerBefore, batches))
         .toList();
   }
 
@@ -171,6 +208,7 @@ public record InterruptedData(
         showsProtocol2,
         isEndedBySameLeader,
         remains,
-        batches);
+        batches,
+        producersInLog);
   }
 }

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
@@ -26,11 +29,12 @@ public final class InterruptionScan {
   /** A power of two. */
   private static final int RECENT = 1024;
 
-  private final long logStartOffset;
+  private final boolean collectsGaps;
   private final Offsets gaps;
   private final Offsets unreadable;
   private final NavigableMap<Long, Integer> leaderEpochs = new TreeMap<>();
   private final Map<Long, Producer> producers = new HashMap<>();
+  private final Set<Long> withDeletedData = new HashSet<>();
   private final List<InterruptedData> found = new ArrayList<>();
 
   /** Most batches find their producer here, without boxing its id. */
@@ -109,10 +113,12 @@ public final class InterruptionScan {
   }
 
   /**
+   * @param collectsGaps whether to look for data that is gone, which needs {@link
+   *     LeaderHistory#showsSkips}
    * @param gaps the offsets without a batch, from offset 0 on
    */
-  public InterruptionScan(long logStartOffset, Offsets gaps, Offsets unreadable) {
-    this.logStartOffset = logStartOffset;
+  public InterruptionScan(boolean collectsGaps, Offsets gaps, Offsets unreadable) {
+    this.collectsGaps = collectsGaps;
     this.gaps = gaps;
     this.unreadable = unreadable;
   }
@@ -143,7 +149,7 @@ public final class InterruptionScan {
       producers.put(producerId, producer);
     }
     if (producer.recent.lastOffset() < latestChangeOffset) {
-      collectAtChange(producerId, producer, first, event.kind().isEnd());
+      collectAtChange(producerId, producer, first);
     }
     producer.recent.add(event, leaderEpochAt(first));
     if (event.kind() == ProducerEvent.Kind.DATA) {
@@ -208,8 +214,7 @@ public final class InterruptionScan {
     }
   }
 
-  private void collectAtChange(
-      long producerId, Producer producer, long nextOffset, boolean isMarkerNext) {
+  private void collectAtChange(long producerId, Producer producer, long nextOffset) {
     long changeOffset = nextChangeAbove(producer.recent.lastOffset());
     if (changeOffset > nextOffset) {
       return;
@@ -232,24 +237,26 @@ public final class InterruptionScan {
       collect(producerId, producer, ended, true);
     }
     if (producer.open == null) {
-      collectGap(producerId, producer, nextOffset, isMarkerNext);
+      gapBetween(producer.recent.lastOffset(), nextOffset)
+          .ifPresent(
+              gap ->
+                  found.add(
+                      InterruptedData.goneFrom(
+                          gap, producerId, producer.marker, producer.recent.around())));
     }
   }
 
   /**
-   * Notes a gap before a leader epoch without batches, since the producer's last marker. Data that
-   * was open there may be compacted away or deleted by now.
+   * A gap before a leader epoch without batches. Data that was open there may be compacted away or
+   * deleted by now.
    *
-   * @param isMarkerNext then the data may also lie below the log's first batch
+   * @param after -1 to include the offsets below the log's first batch
    */
-  private void collectGap(
-      long producerId, Producer producer, long nextOffset, boolean isMarkerNext) {
-    long after = producer.recent.lastOffset();
-
-    int firstEpoch =
-        after >= 0
-            ? leaderEpochAt(after)
-            : isMarkerNext || logStartOffset == 0 ? 0 : leaderEpochs.firstEntry().getValue();
+  private Optional<Stretch> gapBetween(long after, long nextOffset) {
+    if (!collectsGaps) {
+      return Optional.empty();
+    }
+    int firstEpoch = after >= 0 ? leaderEpochAt(after) : 0;
     int epoch = firstEpoch;
     long until = -1;
     for (Map.Entry<Long, Integer> later :
@@ -257,25 +264,20 @@ public final class InterruptionScan {
       until = later.getValue() > epoch + 1 ? later.getKey() : until;
       epoch = later.getValue();
     }
-    if (after + 1 < until
-        && gaps.areBetween(after, until)
-        && !unreadable.areBetween(after, nextOffset)) {
-      Stretch gap =
-          new Stretch(
-              -1, new OffsetRange(after + 1, until - 1), -1, firstEpoch, epoch, true, false, true);
-      found.add(
-          new InterruptedData(
-              producerId,
-              (short) -1,
-              List.of(gap),
-              producer.marker,
-              null,
-              false,
-              false,
-              false,
-              Remains.NOTHING,
-              producer.recent.around()));
-    }
+    return after + 1 < until
+            && gaps.areBetween(after, until)
+            && !unreadable.areBetween(after, nextOffset)
+        ? Optional.of(
+            new Stretch(
+                -1,
+                new OffsetRange(after + 1, until - 1),
+                -1,
+                firstEpoch,
+                epoch,
+                true,
+                false,
+                true))
+        : Optional.empty();
   }
 
   private Run runFor(Producer producer, short epoch, long offset) {
@@ -374,13 +376,14 @@ public final class InterruptionScan {
                 showsProtocol2,
                 isBySameLeader,
                 Remains.BATCHES,
-                producer.recent.around()));
+                producer.recent.around(),
+                Set.of()));
       }
     }
   }
 
   /** A transaction stays open when its batches are deleted. */
-  private void collectDeleted(Replica replica) {
+  void collectDeleted(Replica replica) {
     InheritedTransactions inherited = InheritedTransactions.of(replica);
     for (ProducerEntry entry : inherited.producers()) {
       Producer producer = producers.get(entry.producerId());
@@ -388,7 +391,8 @@ public final class InterruptionScan {
       OffsetRange offsets = new OffsetRange(first, Math.max(first, entry.lastOffset()));
       if (offsets.last() < replica.logStartOffset()
           && (producer == null || producer.recent.lastOffset() < first)
-          && !InheritedTransactions.mayBeOutdated(replica)) {
+          && !InheritedTransactions.mayBeOutdated(replica)
+          && withDeletedData.add(entry.producerId())) {
         Stretch stretch =
             new Stretch(
                 -1,
@@ -412,7 +416,8 @@ public final class InterruptionScan {
                 Remains.PRODUCER_STATE,
                 List.of(
                     ProducerBatch.alone(
-                        entry.epoch(), offsets, entry.timestamp(), entry.timestamp()))));
+                        entry.epoch(), offsets, entry.timestamp(), entry.timestamp())),
+                Set.of()));
       }
     }
   }
@@ -425,7 +430,7 @@ public final class InterruptionScan {
 
   /** Whether any interrupted data has got a marker so far. */
   public boolean hasFoundAny() {
-    return !found.isEmpty();
+    return found.stream().anyMatch(each -> each.remains() != Remains.NOTHING);
   }
 
   /** Ends the scan. A leader knows its epoch before it has appended a batch. */
@@ -435,7 +440,7 @@ public final class InterruptionScan {
         .forEach(entry -> leaderEpoch(entry.startOffset(), entry.epoch()));
     producers.forEach(
         (producerId, producer) -> {
-          collectAtChange(producerId, producer, replica.logEndOffset(), false);
+          collectAtChange(producerId, producer, replica.logEndOffset());
           if (producer.open != null) {
             endStretch(producer.open, replica.logEndOffset(), true);
             collect(
@@ -447,8 +452,11 @@ public final class InterruptionScan {
           producer.recent.settle();
         });
     collectDeleted(replica.untilNextStart());
+    gapBetween(-1, replica.logEndOffset())
+        .ifPresent(
+            gap ->
+                found.add(InterruptedData.ofOtherProducers(gap, Set.copyOf(producers.keySet()))));
     return found.stream()
-        .filter(data -> data.isOpen() || data.last().offsets().last() >= replica.logStartOffset())
         .sorted(Comparator.comparingLong(data -> data.last().offsets().last()))
         .toList();
   }

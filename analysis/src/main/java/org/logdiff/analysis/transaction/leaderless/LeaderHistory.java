@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.witness.BrokerEvent;
@@ -112,19 +114,36 @@ public record LeaderHistory(
     return metadataVersion >= METADATA_VERSION_OF_4_3;
   }
 
+  /** A coordinator logs the same line for a deleted topic, whose name a new one may have taken. */
   public LeaderHistory withSkips(List<LogLine> lines) {
+    long fromMs =
+        events.isEmpty() || events.get(0).kind() != PartitionEvent.Kind.CREATED
+            ? Long.MIN_VALUE
+            : Math.max(
+                events.get(0).timestampMs(),
+                events.stream()
+                        .filter(event -> event.leader() < 0)
+                        .mapToLong(PartitionEvent::timestampMs)
+                        .findFirst()
+                        .orElse(untilMs)
+                    - Invariant.CLOCKS_APART_MS);
+    List<LogLine> own =
+        lines.stream().filter(line -> line.time() == null || line.time().ms() >= fromMs).toList();
     return new LeaderHistory(
-        events, untilMs, maySkipMarkers, presentEpoch, lines, controllerChanges, brokerEvents);
+        events, untilMs, maySkipMarkers, presentEpoch, own, controllerChanges, brokerEvents);
   }
 
   /** Whether any change of leader in a log can have cost a marker. */
-  public boolean mayHaveLostMarker(LeaderEpochs epochs) {
+  public boolean mayHaveLostMarker(Replica replica) {
+    LeaderEpochs epochs = replica.leaderEpochs();
     List<LeaderEpochs.Entry> all = epochs.entries();
     return all.isEmpty()
+        // DeleteRecords cuts the checkpoint.
+        || (BatchesBelowLogStart.areIn(replica) && all.get(0).epoch() > 1)
         || Math.max(presentEpoch - 1, epochs.latest().orElseThrow()) - all.get(0).epoch()
             >= all.size()
-        || events.stream()
-            .anyMatch(event -> event.isUnclean() || (maySkipMarkers && event.leader() < 0));
+        || showsSkips()
+        || events.stream().anyMatch(PartitionEvent::isUnclean);
   }
 
   /** Whether the leader has changed after some data in a way that can cost a marker. */
@@ -147,7 +166,7 @@ public record LeaderHistory(
   }
 
   /** Whether a log shows a time at which coordinators skipped the partition's markers. */
-  boolean showsSkips() {
+  public boolean showsSkips() {
     return !skips.isEmpty()
         || (maySkipMarkers && events.stream().anyMatch(event -> event.leader() < 0));
   }
@@ -203,6 +222,34 @@ public record LeaderHistory(
                                     && offset <= each.election().at().offset()))
         .mapToLong(each -> each.untilMs() - each.fromMs())
         .sum();
+  }
+
+  /**
+   * Whether a coordinator's time can lie in an outage between some data and its producer's next
+   * batch.
+   */
+  boolean mayBeInOutageAfter(Stretch data, long ms) {
+    return mayBeInOutage(data.leaderEpoch(), data.laterLeaderEpoch(), ms);
+  }
+
+  /** The same for the earlier outages, and the later ones up to a leader epoch. */
+  boolean mayBeInOutageBeside(Stretch data, int lastEpoch, long ms) {
+    return mayBeInOutage(0, data.leaderEpoch(), ms)
+        || mayBeInOutage(data.laterLeaderEpoch(), lastEpoch, ms);
+  }
+
+  /** An outage takes a leader epoch of its own. */
+  private boolean mayBeInOutage(int fromEpoch, int toEpoch, long ms) {
+    long marginMs = Invariant.CLOCKS_APART_MS;
+    boolean isOnRecord =
+        isKnown(fromEpoch, toEpoch)
+            || (!events.isEmpty()
+                && events.get(0).timestampMs() + marginMs < ms
+                && ms + marginMs < untilMs);
+    return isOnRecord
+        ? outagesBetween(fromEpoch, toEpoch).stream()
+            .anyMatch(each -> each.hadNoLeaderAt(ms, marginMs))
+        : toEpoch > fromEpoch + 1;
   }
 
   /** The outages between some data and its producer's next batch. */
@@ -272,9 +319,13 @@ public record LeaderHistory(
    */
   Optional<LogLine> skipOf(LoggedTransaction transaction) {
     long decidedMs = transaction.decidedMs();
-    long secondMs = decidedMs - decidedMs % 1000;
+    long secondMs = wholeSecondMs(decidedMs);
     return skipBetween(decidedMs, transaction.completedMs())
         .or(() -> skipBetween(secondMs, secondMs));
+  }
+
+  static long wholeSecondMs(long ms) {
+    return ms - ms % 1000;
   }
 
   Optional<LogLine> skipBetween(long fromMs, long toMs) {

@@ -51,6 +51,7 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
         first.previousOffset(),
         new OffsetRange(first.offsets().first(), suspect.last().offsets().last()),
         false,
+        evidence.logStartOffset(),
         isCommit.orElse(null),
         last.map(LoggedTransaction::completedMs).orElse(null),
         data.nextMarker(),

@@ -19,10 +19,11 @@ import org.logdiff.format.privacy.Shown;
  * @param previousOffset the last offset of the producer's open data before; -1 if there is none
  * @param offsets from the transaction's first record to its last
  * @param isDataGone whether no batch is left, so that the offsets only bound the records
+ * @param logStartOffset no consumer gets the records below it, even if a segment still has them
  * @param isCommit the transaction's true outcome; null if unknown
  * @param completedMs when the coordinator completed the transaction; null if unknown
- * @param nextMarker the later marker that has decided the records; null while they are open. Its
- *     offset is -1 if it is compacted away too
+ * @param nextMarker the later marker that has decided the records; null while they are open, and if
+ *     it is unknown. Its offset is -1 if it is compacted away too
  * @param cause a sentence
  */
 public record LostOnAll(
@@ -31,6 +32,7 @@ public record LostOnAll(
     long previousOffset,
     OffsetRange offsets,
     boolean isDataGone,
+    long logStartOffset,
     Boolean isCommit,
     Long completedMs,
     InterruptedData.Marker nextMarker,
@@ -58,7 +60,9 @@ public record LostOnAll(
      */
     MAY_HAVE_MISSED_MARKER,
     /** The transaction may have added the partition, and written nothing. */
-    MAY_HAVE_HAD_NO_DATA
+    MAY_HAVE_HAD_NO_DATA,
+    /** The records are deleted, and no marker is known to have ended them before. */
+    NEXT_MARKER_IS_UNKNOWN
   }
 
   /**
@@ -84,6 +88,7 @@ public record LostOnAll(
         previousOffset,
         offsets,
         isDataGone,
+        logStartOffset,
         outcome,
         completedMs,
         nextMarker,
@@ -99,12 +104,30 @@ public record LostOnAll(
   }
 
   public boolean isOpen() {
-    return nextMarker == null;
+    return nextMarker == null && !isDataGone;
+  }
+
+  /** Whether another loss of the producer is what this mere question about a gap asks for. */
+  boolean isAnsweredBy(LostOnAll other) {
+    return isDataGone
+        && !isProven()
+        && ((nextMarker == null && other.isOpen())
+            || (other.isProven() && completedMs.equals(other.completedMs)));
+  }
+
+  /** Whether retention or DeleteRecords has passed all the records. */
+  public boolean isBelowLogStart() {
+    return offsets.last() < logStartOffset;
+  }
+
+  /** Whether only the log start offset, which keeps moving, bounds the transaction's offsets. */
+  public boolean hasNoPlaceInLog() {
+    return isDataGone && isBelowLogStart() && (nextMarker == null || nextMarker.offset() < 0);
   }
 
   /** Whether the later marker has the type of the lost one. */
   public boolean isHarmless() {
-    return !isOpen() && Boolean.valueOf(nextMarker.isCommit()).equals(isCommit);
+    return nextMarker != null && Boolean.valueOf(nextMarker.isCommit()).equals(isCommit);
   }
 
   /** The outcome by which every replica serves the records, and compacts them. */
@@ -126,7 +149,7 @@ public record LostOnAll(
   /** What read_committed consumers get, as a clause. */
   public String effect() {
     if (isDataGone) {
-      return "a later %s%s %s its records within %s, and they are gone from the log by now"
+      return "unless an operator wrote that marker in time, a later %s%s %s its records within %s, which are gone from the log by now"
           .formatted(
               type(nextMarker.isCommit()),
               nextMarker.offset() < 0 ? "" : " at offset " + nextMarker.offset(),
@@ -151,8 +174,10 @@ public record LostOnAll(
             type(nextMarker.isCommit()),
             nextMarker.offset(),
             isCommit == null ? ", which may be the wrong type," : "",
-            nextMarker.isCommit() ? "gives consumers" : "hides",
-            records);
+            isBelowLogStart()
+                ? (nextMarker.isCommit() ? "exposed" : "hid")
+                : (nextMarker.isCommit() ? "gives consumers" : "hides"),
+            records + (isBelowLogStart() ? ", now below the log start offset" : ""));
   }
 
   /**
@@ -164,7 +189,7 @@ public record LostOnAll(
       return Optional.empty();
     }
     String harm =
-        nextMarker.isCommit()
+        nextMarker != null && nextMarker.isCommit()
             ? "aborted records may have been served"
             : "committed records may have been hidden";
     String why =
@@ -172,12 +197,19 @@ public record LostOnAll(
           case MAY_BE_LATE_DATA ->
               "its producer epoch ended without a marker in a change of leader, so %s. Give the log dirs of all brokers, with __transaction_state and the metadata log";
           case MAY_HAVE_HAD_NO_DATA ->
-              "an ABORT was due while the partition had no leader (KAFKA-20734), so %s. The records are gone, so ask the application's team to check for duplicates";
+              "an ABORT was due while the partition had no leader (KAFKA-20734), so %s. The records are gone. Unless an operator wrote that marker, ask the application's team to check for duplicates";
+          case NEXT_MARKER_IS_UNKNOWN ->
+              "a COMMIT was due while the partition had no leader (KAFKA-20734), so %s until they were deleted. Unless an operator wrote that marker, ask the application's team to check for missing records";
           default ->
               "a transaction ended at about the time when the partition had no leader (KAFKA-20734), so %s. "
                   + (isDataGone
-                      ? "The records are gone. Compare with the coordinator's server.log in --broker-logs, which shows a skip"
-                      : "Export those offsets with --isolation read_uncommitted, and ask the application's team which records were committed");
+                      ? "The records are gone. "
+                          + (proof.citations().isEmpty()
+                              ? "Give the coordinator's server.log to logdiff compare with --broker-logs, to see whether it skipped the marker"
+                              : "Unless an operator wrote that marker, ask the application's team to check for missing records")
+                      : "Export those offsets with "
+                          + (offsets.first() < logStartOffset ? "--with-deleted " : "")
+                          + "--isolation read_uncommitted, and ask the application's team which records were committed");
         };
     return Optional.of(question(partition, producerId, offsets, why.formatted(harm)));
   }

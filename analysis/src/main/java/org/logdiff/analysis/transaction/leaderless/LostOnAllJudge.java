@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
@@ -70,7 +72,7 @@ public record LostOnAllJudge(
   /** The losses in order, also those that are not proven. */
   public List<LostOnAll> judge(List<InterruptedData> suspects) {
     List<LostOnAll> losses = new ArrayList<>();
-    for (InterruptedData data : suspects) {
+    for (InterruptedData data : suspects.stream().flatMap(this::ofEachProducer).toList()) {
       TransactionAlignment alignment =
           new TransactionAlignment(
               log.sequenceOf(data.producerId(), partition),
@@ -85,7 +87,23 @@ public record LostOnAllJudge(
             .forEach(gap -> losses.addAll(new SkipsWithoutData(this, gap, alignment).find()));
       }
     }
-    return losses;
+    ByProducer<LostOnAll> byProducer = new ByProducer<>(losses, LostOnAll::producerId);
+    return losses.stream()
+        .filter(loss -> byProducer.of(loss.producerId()).stream().noneMatch(loss::isAnsweredBy))
+        .toList();
+  }
+
+  private Stream<InterruptedData> ofEachProducer(InterruptedData data) {
+    return data.isOfOtherProducers()
+        ? log.producerIdsIn(partition)
+            .filter(id -> !data.producersInLog().contains(id))
+            .mapToObj(id -> InterruptedData.goneFrom(data.last(), id, null, List.of()))
+        : Stream.of(data);
+  }
+
+  /** A follower adopts its leader's log start, so the highest one counts. */
+  long logStartOffset() {
+    return ends.stream().mapToLong(ReplicaEnd::logStartOffset).max().orElse(0);
   }
 
   /**

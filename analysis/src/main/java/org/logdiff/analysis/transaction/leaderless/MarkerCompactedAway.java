@@ -24,6 +24,9 @@ final class MarkerCompactedAway implements OtherCause {
         owner -> suspect.isSkipped(owner, ClockSkew.ASSUMED_MS) || isTruncated(suspect, owner))) {
       return Verdict.ruledOutIf(ClockSkew.ASSUMED);
     }
+    if (endsWithSkipOfDeletedData(suspect)) {
+      return Verdict.ruledOutIf(ClockSkew.ASSUMED);
+    }
     if (isDataKeptByAll(suspect) && fitsTimeWithoutLeader(suspect)) {
       return suspect.match().isLogged()
           ? Verdict.ruledOutIf(ClockSkew.ASSUMED, NO_OTHER_REPLICA)
@@ -36,6 +39,19 @@ final class MarkerCompactedAway implements OtherCause {
             || (!suspect.outages().isEmpty() && suspect.mayHaveWrongOutcome())
         ? Verdict.leaves(Doubt.MAY_HAVE_HAD_MARKER)
         : Verdict.EXPLAINS;
+  }
+
+  /**
+   * A producer state does not show how many transactions are open, but it includes the last one.
+   */
+  private static boolean endsWithSkipOfDeletedData(UnmarkedData suspect) {
+    return suspect.data().remains() == InterruptedData.Remains.PRODUCER_STATE
+        && suspect.match().isComplete()
+        && suspect
+            .match()
+            .lastDecided()
+            .filter(last -> suspect.isSkipped(last, ClockSkew.ASSUMED_MS))
+            .isPresent();
   }
 
   private static boolean isHarmlessOnOnlyReplica(UnmarkedData suspect) {

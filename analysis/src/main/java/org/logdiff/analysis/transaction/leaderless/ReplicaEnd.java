@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.OffsetRange;
  */
 public record ReplicaEnd(
     int nodeId,
+    long logStartOffset,
     long logEndOffset,
     long inSyncMs,
     boolean isFetched,
@@ -35,7 +36,7 @@ public record ReplicaEnd(
     for (InterruptedData data : interrupted) {
       for (InterruptedData.Stretch stretch : data.stretches()) {
         long last = stretch.offsets().last();
-        if (stretch.hasGapAfter()) {
+        if (stretch.hasGapAfter() && data.remains() != InterruptedData.Remains.NOTHING) {
           epochs.put(last, replica.leaderEpochs().epochAt(last + 1).orElse(-1));
           if (hasBatchOf(data.producerId(), stretch.offsets(), replica)) {
             kept.add(last);
@@ -45,6 +46,7 @@ public record ReplicaEnd(
     }
     return new ReplicaEnd(
         replica.nodeId().orElse(-1),
+        replica.logStartOffset(),
         replica.logEndOffset(),
         inSyncMs,
         replica.fetched().isPresent(),

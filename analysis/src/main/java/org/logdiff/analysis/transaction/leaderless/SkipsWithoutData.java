@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.brokerlog.LogLine;
@@ -28,37 +30,63 @@ import org.logdiff.analysis.witness.alignment.TransactionAlignment;
 record SkipsWithoutData(
     LostOnAllJudge evidence, InterruptedData gap, TransactionAlignment alignment) {
 
+  private static final String NOT_REPAIRED = "nobody has written the lost marker by hand";
+
+  /** The transactions that all alignments put into the gap, and those that any does. */
+  private record Vanished(Set<LoggedTransaction> certain, Set<LoggedTransaction> possible) {}
+
   List<LostOnAll> find() {
+    List<LoggedTransaction> sequence =
+        evidence.log().sequenceOf(gap.producerId(), evidence.partition());
+    if (sequence.stream().noneMatch(each -> isSkipped(each, 0))) {
+      return List.of(); // saves the alignment
+    }
+    long offset = gap.last().offsets().first();
+    boolean followsData = gap.last().previousOffset() >= 0;
+    Set<LoggedTransaction> certain = Set.copyOf(alignment.vanishedAt(offset, this::hasLoggedSkip));
+    // Open data before the gap may itself be of the skipped transaction, and is judged as such.
+    Vanished vanished =
+        new Vanished(
+            certain, followsData ? certain : Set.copyOf(alignment.perhapsVanishedAt(offset)));
     List<LostOnAll> losses = new ArrayList<>();
     List<LostOnAll> retried = new ArrayList<>();
-    List<LoggedTransaction> skipped = new ArrayList<>();
-    boolean followsData = gap.last().previousOffset() >= 0;
-    for (LoggedTransaction each :
-        alignment.vanishedAt(gap.last().offsets().first(), this::hasLoggedSkip)) {
-      if (each.kind() != LoggedTransaction.Kind.REGISTERED || !each.times().isComplete()) {
-        skipped.clear();
-      } else if (isSkipped(each, 0)) {
-        if (mayHaveWritten(each, skipped.size() + (followsData ? 1 : 0))) {
-          skipped.add(each);
-        }
-        retriedAfter(each).filter(any -> !followsData).ifPresent(retried::add);
-      } else {
-        Marker next = new Marker(-1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit());
-        skipped.forEach(earlier -> loss(earlier, next).ifPresent(losses::add));
-        skipped.clear();
+    int written = 0;
+    for (int position = 0; position < sequence.size(); position++) {
+      LoggedTransaction each = sequence.get(position);
+      if (!vanished.possible().contains(each) || !isSkipped(each, 0)) {
+        written = 0;
+        continue;
+      }
+      if (mayHaveWritten(each, written + (followsData ? 1 : 0))) {
+        written++;
+        loss(each, sequence.subList(position + 1, sequence.size()), vanished)
+            .ifPresent(losses::add);
+      }
+      if (!followsData && certain.contains(each)) {
+        retriedAfter(each).ifPresent(retried::add);
       }
     }
-    skipped.forEach(
-        each -> nextMarker(each).flatMap(next -> loss(each, next)).ifPresent(losses::add));
-    // The losses of one gap have one fingerprint.
-    return Stream.concat(
-            losses.stream().max(Comparator.comparing(LostOnAll::isProven)).stream(),
+    // The other losses of one gap have one fingerprint.
+    return Stream.of(
+            losses.stream().filter(LostOnAll::hasNoPlaceInLog),
+            losses.stream()
+                .filter(each -> !each.hasNoPlaceInLog())
+                .max(Comparator.comparing(LostOnAll::isProven))
+                .stream(),
             retried.stream())
+        .flatMap(each -> each)
         .toList();
   }
 
   private boolean hasLoggedSkip(LoggedTransaction transaction) {
-    return transaction.times().isComplete() && evidence.history().skipOf(transaction).isPresent();
+    return transaction.times().isComplete()
+        && evidence.history().skipOf(transaction).isPresent()
+        && evidence.history().mayBeInOutageAfter(gap.last(), transaction.completedMs());
+  }
+
+  private static boolean isCompleteHere(LoggedTransaction transaction) {
+    return transaction.kind() == LoggedTransaction.Kind.REGISTERED
+        && transaction.times().isComplete();
   }
 
   private List<Outage> outages() {
@@ -67,7 +95,10 @@ record SkipsWithoutData(
 
   private boolean isSkipped(LoggedTransaction transaction, long marginMs) {
     LeaderHistory history = evidence.history();
-    return history.skipOf(transaction).isPresent()
+    if (!isCompleteHere(transaction)) {
+      return false;
+    }
+    return hasLoggedSkip(transaction)
         || outages().stream()
             .anyMatch(
                 each ->
@@ -116,7 +147,7 @@ record SkipsWithoutData(
   private Optional<Boolean> outcomeAfter(LoggedTransaction skipped) {
     return evidence.log().sequenceOf(gap.producerId(), evidence.partition()).stream()
         .dropWhile(each -> !each.equals(skipped))
-        .filter(each -> !each.times().isComplete() || !isSkipped(each, 0))
+        .filter(each -> !isSkipped(each, 0))
         .findFirst()
         .map(LoggedTransaction::isCommit);
   }
@@ -145,20 +176,64 @@ record SkipsWithoutData(
   }
 
   /**
-   * A producer commits only when all of its records are written, but an aborted transaction may
-   * have written none.
+   * The next transaction that got its marker has decided the records.
+   *
+   * @param later the transactions after the skipped one
    */
-  private Optional<LostOnAll> loss(LoggedTransaction skipped, Marker next) {
-    if (skipped.isCommit() == next.isCommit()) {
+  private Optional<LostOnAll> loss(
+      LoggedTransaction skipped, List<LoggedTransaction> later, Vanished vanished) {
+    Predicate<LoggedTransaction> isSkippedToo =
+        hasLoggedSkip(skipped) ? this::hasLoggedSkip : each -> isSkipped(each, 0);
+    Optional<LoggedTransaction> deciding = later.stream().dropWhile(isSkippedToo).findFirst();
+    Optional<Marker> inLog = nextMarker(skipped);
+    boolean mayBeGone = deciding.filter(vanished.possible()::contains).isPresent();
+    Optional<Marker> next =
+        !mayBeGone
+            ? inLog
+            : deciding
+                .filter(SkipsWithoutData::isCompleteHere)
+                .map(
+                    each ->
+                        new Marker(
+                            -1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit()));
+    if (next.isEmpty()) {
+      // A transaction that is still open is judged by its producer state.
+      return Optional.of(loss(skipped, null, Optional.empty(), Doubt.NEXT_MARKER_IS_UNKNOWN))
+          .filter(each -> skipped.isCommit() && each.isBelowLogStart());
+    }
+    if (skipped.isCommit() == next.get().isCommit()) {
       return Optional.empty();
     }
+    boolean isProven =
+        isSkipped(skipped, Invariant.CLOCKS_APART_MS)
+            && (vanished.certain().contains(skipped) || hasNoOtherPlace(skipped))
+            && later.stream()
+                .takeWhile(isSkippedToo)
+                .allMatch(each -> !each.isCommit() || isSkipped(each, Invariant.CLOCKS_APART_MS))
+            // An earlier COMMIT can be the one that an operator wrote.
+            && (deciding.filter(vanished.certain()::contains).isPresent()
+                || inLog
+                    .filter(
+                        each -> each.isCommit() && each.timestampMs() < next.get().timestampMs())
+                    .isEmpty());
+    // A producer commits only when all of its records are written.
     Doubt doubt =
         !skipped.isCommit()
             ? Doubt.MAY_HAVE_HAD_NO_DATA
-            : isSkipped(skipped, Invariant.CLOCKS_APART_MS)
-                ? Doubt.NONE
-                : Doubt.MAY_HAVE_HAD_MARKER;
-    return Optional.of(loss(skipped, next, Optional.empty(), doubt));
+            : isProven ? Doubt.NONE : Doubt.MAY_HAVE_HAD_MARKER;
+    return Optional.of(loss(skipped, next.get(), Optional.empty(), doubt));
+  }
+
+  /**
+   * Whether no change of leader among the producer's other batches can have been that of a skip.
+   */
+  private boolean hasNoOtherPlace(LoggedTransaction skipped) {
+    return !evidence
+        .history()
+        .mayBeInOutageBeside(
+            gap.last(),
+            gap.batches().get(gap.batches().size() - 1).leaderEpoch(),
+            skipped.completedMs());
   }
 
   /**
@@ -184,9 +259,10 @@ record SkipsWithoutData(
                         : "none of the producer's records and markers in the log can be of that transaction",
                     null)),
             List.of(
+                NOT_REPAIRED,
                 retried.isPresent() ? LateData.NOT_LATE : TransactionAlignment.COMMITS_HAVE_RECORDS,
                 line.isPresent()
-                    ? "the logged skip is of this transaction"
+                    ? "the logged skip is of this transaction, and not due to a deleted topic of the same name"
                     : ClockSkew.WITHIN_MARGIN),
             false,
             Stream.concat(
@@ -200,6 +276,7 @@ record SkipsWithoutData(
         -1,
         retried.orElse(gap.last().offsets()),
         retried.isEmpty(),
+        evidence.logStartOffset(),
         skipped.isCommit(),
         skipped.completedMs(),
         next,

@@ -45,7 +45,7 @@ public record ReplicaTransactions(
       LongConsumer bytesRead,
       List<NotExamined> notes)
       throws IOException {
-    return of(replica, filter, listed, bytesRead, new TransactionPass(replica), notes);
+    return of(replica, filter, listed, bytesRead, new TransactionPass(replica, false), notes);
   }
 
   /**

@@ -147,10 +147,10 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
 
   @Override
   public void batch(SegmentCursor batch, ProducerEvent.Kind kind, BatchSight sight) {
+    pass.batch(batch, kind);
     if (sight == BatchSight.BELOW_LOG_START) {
       return;
     }
-    pass.batch(batch, kind);
     openInheritedBelow(Math.max(batch.baseOffset(), replica.logStartOffset()));
     switch (kind) {
       case DATA -> data(batch, sight);

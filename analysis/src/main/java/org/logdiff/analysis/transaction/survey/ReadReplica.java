@@ -30,6 +30,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
    */
   static Optional<ReadReplica> of(
       ReplicaSource source,
+      LeaderHistory history,
       ToLongFunction<Replica> inSyncUntilMs,
       TransactionSurvey.Progress progress,
       List<NotExamined> notes,
@@ -45,6 +46,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
         ReplicaFacts facts =
             TransactionPass.over(
                     replica,
+                    history.showsSkips(),
                     bytes ->
                         progress.advanced(
                             source.partition() + ": reading", done.addAndGet(bytes), total))

@@ -35,6 +35,7 @@ import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.Tally;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
@@ -196,7 +197,7 @@ public final class TransactionSurvey {
                     .distinct()
                     .toList()
                 : List.of(),
-            open::contains,
+            InterruptedData.producersAmong(open),
             request.statePartitions(),
             others.running(),
             request.brokerNames(),
@@ -240,10 +241,12 @@ public final class TransactionSurvey {
 
   /** The figures are those of the longest log, so that nothing counts twice. */
   private void read(Job job, Placement placement, Optional<ShortIsr> shortIsr, Progress progress) {
+    LeaderHistory history = LeaderHistory.of(metadata, job.partition, job.sources);
     List<ReadReplica> replicas = new ArrayList<>();
     for (ReplicaSource source : job.sources) {
       ReadReplica.of(
               source,
+              history,
               replica -> copyTimes.inSyncUntilMs(replica, job.partition, metadata),
               progress,
               job.notes,
@@ -264,7 +267,7 @@ public final class TransactionSurvey {
         }
       }
     }
-    LeaderHistory history = LeaderHistory.of(metadata, job.partition, job.sources);
+
     job.read =
         new ReadPartition(
             placement,

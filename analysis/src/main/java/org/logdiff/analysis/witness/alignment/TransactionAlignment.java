@@ -39,7 +39,8 @@ public final class TransactionAlignment {
 
   /**
    * @param sequence all of the coordinator's
-   * @param batches those around the data in question; not empty
+   * @param batches those around the data in question; empty only to ask which transactions have
+   *     vanished
    * @param copiedUpToOffset the batches up to here are older than the copy of the coordinator's log
    */
   public TransactionAlignment(
@@ -280,11 +281,14 @@ public final class TransactionAlignment {
    *     before the offset is not its own
    */
   public List<LoggedTransaction> vanishedAt(long offset, Predicate<LoggedTransaction> isSkipped) {
+    if (batches.isEmpty()) {
+      return all;
+    }
     if (!isAligned()) {
       return List.of();
     }
-    int next = (int) batches.stream().filter(each -> each.firstOffset() <= offset).count();
-    int start = all.indexOf(rules.sequence.stream().findFirst().orElse(all.get(0)));
+    int next = indexAbove(offset);
+    int start = firstPosition();
     int from = next == 0 ? 0 : start + highestAt(next - 1) + 1;
     while (next > 0
         && !batches.get(next - 1).isData()
@@ -294,5 +298,34 @@ public final class TransactionAlignment {
     }
     int to = next == batches.size() ? all.size() : start + lowestAt(next);
     return all.subList(from, Math.max(from, to));
+  }
+
+  /** The same for the transactions that any alignment puts there. */
+  public List<LoggedTransaction> perhapsVanishedAt(long offset) {
+    if (batches.isEmpty() || !isAligned()) {
+      return all;
+    }
+    int next = indexAbove(offset);
+    int from = next == 0 ? 0 : firstPosition() + lowestAt(next - 1) + 1;
+    int to = next == batches.size() ? all.size() : firstPosition() + firstNotBefore(next);
+    return all.subList(from, Math.max(from, to));
+  }
+
+  /** The first transaction that no alignment puts wholly before a batch. */
+  private int firstNotBefore(int index) {
+    int following = highestAt(index) + 1;
+    boolean mayHaveNoLoggedOwner =
+        batches.get(index).isData()
+            || (rules.mayBelongTo(index, following) && !rules.sequence.get(following).hasEntries());
+    return mayHaveNoLoggedOwner && states.before(index).get(following) ? following : following - 1;
+  }
+
+  private int indexAbove(long offset) {
+    return (int) batches.stream().filter(each -> each.firstOffset() <= offset).count();
+  }
+
+  /** Where the aligned transactions begin among all. */
+  private int firstPosition() {
+    return all.indexOf(rules.sequence.stream().findFirst().orElse(all.get(0)));
   }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.brokerlog.LogTime;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.RecordPoint;
@@ -30,6 +32,34 @@ class LeaderHistoryTest {
             state(0, 1, List.of(1, 2), List.of()),
             state(3000, 1, List.of(1), List.of()),
             state(4000, -1, List.of(), List.of(1))));
+  }
+
+  @Test
+  void aSkipFromBeforeTheTopicsCreationIsOfADeletedTopic() {
+    PartitionEvent created =
+        new PartitionEvent(
+            PartitionEvent.Kind.CREATED,
+            new RecordPoint(2000, 2000, false, null),
+            1,
+            0,
+            List.of(1),
+            List.of(1),
+            false,
+            List.of(),
+            List.of(),
+            -1);
+    LeaderHistory history =
+        new LeaderHistory(
+            List.of(created, state(3000, -1, List.of(), List.of(1))),
+            5000,
+            true,
+            -1,
+            List.of(),
+            List.of(),
+            node -> List.of());
+    LogLine earlier = new LogLine("server.log", 1, 1, new LogTime(1500, true), null);
+    LogLine own = new LogLine("server.log", 2, 1, new LogTime(3500, true), null);
+    assertEquals(List.of(own), history.withSkips(List.of(earlier, own)).skips());
   }
 
   private static long refusesMarkersFromMs(PartitionEvent... events) {

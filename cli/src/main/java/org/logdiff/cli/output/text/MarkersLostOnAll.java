@@ -31,6 +31,9 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
   @Override
   public Optional<String> consequence() {
     PlacedFinding first = findings.get(0);
+    if (Symptom.of(first).isPast()) {
+      return Optional.of(Phrases.capital(Symptom.of(first).words()) + ".");
+    }
 
     return Optional.of(
         (isOnAll(first)
@@ -52,7 +55,7 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
     if (symptom == Symptom.NONE_SEEN || placed.assessment().placement().isOffline()) {
       return Present.NOT_AFFECTED;
     }
-    if (symptom == Symptom.WRONG_OUTCOME || !isOnAll(placed)) {
+    if (symptom == Symptom.WRONG_OUTCOME || symptom.isPast() || !isOnAll(placed)) {
       return Present.PERHAPS_AFFECTED;
     }
     return Symptom.stuckAt(placed.finding()).isPresent() ? Present.STUCK : Present.AFFECTED;

@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -24,6 +25,10 @@ public enum Symptom {
   COMMITTED_HIDDEN_LATER(
       "consumers skip committed records as soon as the LSO advances",
       "consumers will skip committed records as soon as the LSO advances"),
+  COMMITTED_HIDDEN_EARLIER(
+      "consumers may have missed committed records", "consumers may have missed committed records"),
+  ABORTED_READ_EARLIER(
+      "consumers may have read aborted records", "consumers may have read aborted records"),
   OFFSETS_WRONG("committed offsets may be wrong", "committed offsets may be wrong"),
   WRONG_OUTCOME(
       "a transaction may have the wrong outcome", "a transaction may get the wrong outcome"),
@@ -47,6 +52,11 @@ public enum Symptom {
   /** A clause. */
   public String words() {
     return words;
+  }
+
+  /** Whether the records are gone, so that no leader changes anything. */
+  boolean isPast() {
+    return this == COMMITTED_HIDDEN_EARLIER || this == ABORTED_READ_EARLIER;
   }
 
   /** The same of a broker that is not the leader yet. */
@@ -84,7 +94,16 @@ public enum Symptom {
     if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
       return KEYS_BACK;
     }
-    return seen(finding).map(Symptom::of).min(Comparator.naturalOrder()).orElse(NONE_SEEN);
+    Symptom gravest =
+        seen(finding).map(Symptom::of).min(Comparator.naturalOrder()).orElse(NONE_SEEN);
+    if (gravest == COMMITTED_HIDDEN
+        && finding.replica() == null
+        && finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE)) {
+      return COMMITTED_HIDDEN_EARLIER;
+    }
+    return gravest == ABORTED_READ && finding.detail().has(Detail.Fact.ENDS_BELOW_LOG_START)
+        ? ABORTED_READ_EARLIER
+        : gravest;
   }
 
   /** The last stable offset of the finding's replica, if the finding's transaction is open. */

@@ -120,11 +120,7 @@ public record AgreementJudge(
         && errors(less).allMatch(each -> each.path("id").asText().contains("marker"))) {
       return Outcome.NO_WEAKER;
     }
-    if (has(less, "inconsistent")
-        && !has(more, "inconsistent")
-        && errors(less).allMatch(each -> isBelowLogStart(each, more))) {
-      return Outcome.WRONG_RECORDS_ARE_DELETED;
-    }
+
     if (has(more, "undetermined")
         && has(less, "inconsistent")
         && errors(less).allMatch(each -> namesRecordedRival(each, more))) {
@@ -148,24 +144,6 @@ public record AgreementJudge(
       return Outcome.NAMED_ASSUMPTION_IS_REFUTED;
     }
     return isWeaker ? Outcome.WEAKER_WITH_MORE_EVIDENCE : Outcome.NO_WEAKER;
-  }
-
-  /** Deleted records of an open transaction still hold the LSO. */
-  private static boolean isBelowLogStart(JsonNode finding, JsonNode whole) {
-    JsonNode records = finding.at("/fault/records");
-    return !records.isEmpty()
-        && whole
-            .path("replicas")
-            .valueStream()
-            .allMatch(
-                replica ->
-                    replica.required("lastStableOffset").equals(replica.path("logEndOffset"))
-                        && records
-                            .valueStream()
-                            .allMatch(
-                                range ->
-                                    range.get(1).asLong()
-                                        < replica.path("logStartOffset").asLong()));
   }
 
   private boolean deniesOutageThatHappened(JsonNode finding) {

@@ -39,8 +39,7 @@ public enum Outcome {
   NO_GREENER(false),
   GREENER_THAN_ANOTHER_COMMAND(true),
   NO_WEAKER(false),
-  /** Only the whole log dirs have the checkpoint which shows that no consumer gets the records. */
-  WRONG_RECORDS_ARE_DELETED(false),
+
   /** A probable cause is no longer the likeliest, because the metadata log supports its rival. */
   NAMED_RIVAL_CAUSE_IS_RECORDED(false),
   /**

@@ -105,7 +105,7 @@ class PartitionJudgeTest {
             "foo-0",
             new Questions.Answer(Path.of("answer.json"), new ObjectMapper().readTree(json)));
     return new PartitionJudge(
-            new TrueLog(records, true), new Shown(offsets, 0, true, true, false), said)
+            new TrueLog(records, true), new Shown(offsets, true, true, false), said)
         .rulings().stream().map(PartitionJudge.Ruling::outcome).toList();
   }
 }
