@@ -22,6 +22,7 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -204,7 +205,16 @@ final class RepairCheck {
                 .compare(knowledge).partitions().stream()
                     .flatMap(partition -> partition.findings().stream())
                     .filter(KindMeaning::asksWhoIsCorrect)
+                    .filter(finding -> !isAccepted(finding, history))
                     .toList());
+  }
+
+  /** The plan gives these findings to {@code --known}, once the keys are right. */
+  private boolean isAccepted(Finding finding, History history) {
+    return plan.actions().stream()
+            .flatMap(action -> action.targets(Provision.ACCEPT_REPLACED_MARKERS).stream())
+            .anyMatch(target -> target.replacedMarkers().contains(finding.fingerprint()))
+        && doAllServeTheTruth(new RunningCluster(history));
   }
 
   /**

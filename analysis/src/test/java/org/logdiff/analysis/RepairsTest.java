@@ -77,6 +77,8 @@ class RepairsTest {
         16440525,
         // The answer contradicts the source of two rebuilds, so the keys are written.
         16440530,
+        // Every replica lacks some marker, so the rebuilds copy the loss of their source.
+        18020193,
         // Tombstones would leave a marker missing that only a note speaks of.
         42212,
         // After the rebuild, only a producer's wrong clock speaks for a COMMIT.
