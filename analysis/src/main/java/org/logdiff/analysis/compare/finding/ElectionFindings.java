@@ -63,11 +63,11 @@ public record ElectionFindings(
             stopped.stream()
                 .flatMap(node -> forecast.electionsAtStartOf(node, stopped).stream())
                 .filter(each -> each.way() == Election.Way.UNCLEAN)
+                .filter(each -> !forecast.isAfterCrash() || hasLostCommittedRecords(each.leader()))
                 .filter(
                     each ->
                         forecast.after(each).filter(loss -> isUncommitted(loss, others)).isEmpty())
                 .toList())
-        .filter(any -> !forecast.isAfterCrash())
         .map(
             any ->
                 new NotExamined(
@@ -78,16 +78,27 @@ public record ElectionFindings(
                     .withCause(NotExamined.Cause.START_ORDER));
   }
 
+  /**
+   * The high watermark stands still while there is an ELR, so a member below it has lost records.
+   */
+  private boolean hasLostCommittedRecords(int node) {
+    ElectionForecast.Log own = forecast.logs().get(node);
+    return own != null
+        && !forecast.isBeforeFencing()
+        && forecast.state().elr().contains(node)
+        && forecast.logs().values().stream()
+            .anyMatch(other -> other.committedOffset() > own.endOffset());
+  }
+
   private boolean isUncommitted(ElectionForecast.Truncation loss, List<Finding> others) {
     return loss.holders().stream()
-        .map(this::name)
         .allMatch(
             holder ->
                 others.stream()
                     .anyMatch(
                         each ->
                             each.kind() == FindingKind.DIVERGED_TAIL
-                                && holder.equals(each.replica())
+                                && name(holder).equals(each.replica())
                                 && each.offset() <= loss.offsets().first()));
   }
 
