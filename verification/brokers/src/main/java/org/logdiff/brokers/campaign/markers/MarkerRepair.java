@@ -67,7 +67,11 @@ record MarkerRepair(Answers answers, Copy copy) {
         if (Said.MARKER_STEPS.containsKey(action.path("type").asText())) {
           for (String command : Questions.commands(action)) {
             String said = tools.run("{ " + command + "; } || echo \"ended with $?\"");
-            if (said.contains("ended with ")) {
+            // A listing ends with status 3 if it has a doubt about any transaction of its
+            // partitions.
+            boolean isListed =
+                command.startsWith("logdiff txns ") && said.strip().endsWith("ended with 3");
+            if (said.contains("ended with ") && !isListed) {
               answers
                   .tally()
                   .add("commands of the plan", plan.file(), command, Outcome.NOT_REPAIRED);
