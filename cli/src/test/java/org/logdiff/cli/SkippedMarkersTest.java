@@ -383,6 +383,37 @@ class SkippedMarkersTest {
     assertEquals(List.of(ID), ids("compare", brokers, "foo-2"));
   }
 
+  /**
+   * The edit removes offset 2, and makes offset 3 a batch that the producer retried at the next
+   * leader.
+   */
+  @Test
+  void aRetriedBatchShowsTheLossAfterBothLogsAreCompacted() throws IOException {
+    List<Path> brokers = without(STATE + "|foo-0/(.*index|.*snapshot|leader-epoch-checkpoint)");
+    for (Path broker : brokers) {
+      keepBatches(broker.resolve("foo-0"), offset -> offset != 2);
+      Path segment = broker.resolve("foo-0").resolve(SEGMENT);
+      ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
+      int at = 0;
+      while (log.getLong(at) < 3) {
+        at += RecordBatchHeader.read(log.array(), at).sizeBytes();
+      }
+      int next = at + RecordBatchHeader.read(log.array(), at).sizeBytes();
+      log.putInt(
+          at + Long.BYTES + Integer.BYTES,
+          RecordBatchHeader.read(log.array(), next).partitionLeaderEpoch());
+      Files.write(segment, log.array());
+    }
+    for (String command : List.of("compare", "check", "txns")) {
+      assertSays(text(command, brokers, "-p", "foo-0"), "gives consumers the record at offset 3");
+    }
+    for (Path broker : brokers) {
+      Omissions.remove(broker, METADATA);
+    }
+    assertSays(
+        text("compare", brokers, "-p", "foo-0"), "foo-0: undetermined", "producer 0 for offset 3");
+  }
+
   @Test
   void aKnownLossStaysKnownWhileRetentionGoesOn() throws IOException {
     List<Set<String>> nights = new ArrayList<>();

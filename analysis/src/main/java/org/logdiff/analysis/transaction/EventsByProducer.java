@@ -2,8 +2,11 @@ package org.logdiff.analysis.transaction;
 
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
@@ -201,6 +204,29 @@ public final class EventsByProducer implements AutoCloseable {
         }
       }
     }
+  }
+
+  /**
+   * The producers whose first data at or above one of some ascending offsets has no marker before
+   * data of a higher producer epoch.
+   */
+  public Set<Long> withUnendedEpochFrom(Collection<Long> offsets) {
+    Set<Long> found = new HashSet<>();
+    for (int p = 0; p < producerIds.length; p++) {
+      OfProducer own = new OfProducer(starts[p], starts[p + 1]);
+      int next = 0;
+      for (long offset : offsets) {
+        int first = Math.max(next, own.firstAbove(offset - 1));
+        next = first;
+        while (next < own.size() && own.isData(next)) {
+          next++;
+        }
+        if (next > first && own.get(first).producerEpoch() < own.get(next - 1).producerEpoch()) {
+          found.add(producerIds[p]);
+        }
+      }
+    }
+    return found;
   }
 
   /** Visits all batches of some producers, producer by producer. */

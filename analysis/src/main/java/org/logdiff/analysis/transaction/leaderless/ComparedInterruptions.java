@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -65,10 +66,23 @@ public record ComparedInterruptions(
                 history)
             .stream()
             .map(InterruptedData::producerId)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    suspects.addAll(events.withUnendedEpochFrom(startsAfterEmptyEpochs()));
     return suspects.isEmpty()
         ? List.of()
         : scan(false, 0, (scan, visitor) -> events.forEachOf(suspects::contains, visitor));
+  }
+
+  /** Where a leader epoch follows one without batches. Empty for a log without gaps. */
+  private List<Long> startsAfterEmptyEpochs() throws IOException {
+    if (!gaps().areBetween(-1, Long.MAX_VALUE)) {
+      return List.of();
+    }
+    SortedMap<Integer, Long> starts = leaderEpochStarts();
+    return starts.keySet().stream()
+        .filter(epoch -> epoch > 1 && !starts.containsKey(epoch - 1))
+        .map(starts::get)
+        .toList();
   }
 
   /**
@@ -213,6 +227,14 @@ public record ComparedInterruptions(
     long low = fromOffset;
     while (low < untilOffset) {
       int epoch = epochFrom(replica, low, locator);
+      // A gap before an epoch's first batch can be of the epoch before.
+      low =
+          Math.max(
+              low,
+              locator
+                  .firstEndingAtOrAbove(replica, low)
+                  .map(batch -> batch.header().baseOffset())
+                  .orElse(low));
       starts.putIfAbsent(epoch, low++);
       for (long high = untilOffset; low < high; ) {
         long middle = (low + high) >>> 1;

@@ -41,6 +41,10 @@ public record InterruptedData(
   /** What is left of the data. */
   public enum Remains {
     BATCHES,
+    /**
+     * Only batches from after the outage. The stretch has the leader epochs of the gap before them.
+     */
+    RETRIED_BATCHES,
     /** The batches are below the log start, so their leader epoch is unknown. */
     PRODUCER_STATE,
     /** The only stretch is a gap in which the producer may have had data. */

@@ -66,6 +66,9 @@ public final class InterruptionScan {
 
     long openFromOffset;
 
+    /** The gap around an outage that lies right before the open data; or null. */
+    Stretch gapBeforeOpen;
+
     Producer(long id, Offsets hidden) {
       this.id = id;
       recent = new RecentBatches(hidden);
@@ -169,6 +172,7 @@ public final class InterruptionScan {
       // A marker was written here, and its type is unknown.
       producer.open = null;
       producer.marker = null;
+      producer.gapBeforeOpen = null;
       producer.bump = -1;
     }
   }
@@ -237,7 +241,10 @@ public final class InterruptionScan {
       collect(producerId, producer, ended, true);
     }
     if (producer.open == null) {
-      gapBetween(producer.recent.lastOffset(), nextOffset)
+      Optional<Stretch> before = gapBetween(producer.recent.lastOffset(), nextOffset);
+      producer.gapBeforeOpen = before.orElse(null);
+      before
+          .filter(any -> collectsGaps)
           .ifPresent(
               gap ->
                   found.add(
@@ -253,9 +260,7 @@ public final class InterruptionScan {
    * @param after -1 to include the offsets below the log's first batch
    */
   private Optional<Stretch> gapBetween(long after, long nextOffset) {
-    if (!collectsGaps) {
-      return Optional.empty();
-    }
+
     int firstEpoch = after >= 0 ? leaderEpochAt(after) : 0;
     int epoch = firstEpoch;
     long until = -1;
@@ -335,11 +340,55 @@ public final class InterruptionScan {
       } else {
         latest.hasGapBeforeMarker = isHidden(latest.lastOffset, marker.offset());
         producer.ended = ended;
+        collectRetried(producerId, producer, marker);
       }
     }
     producer.open = null;
+    producer.gapBeforeOpen = null;
     producer.bump = latest == null ? -1 : marker.epoch() - latest.epoch;
     producer.marker = marker;
+  }
+
+  /**
+   * A leader that lacks an ABORT takes the fenced producer's retried batches. Once the earlier data
+   * is gone, those batches are all that is left of a transaction that was open in the outage.
+   */
+  private void collectRetried(long producerId, Producer producer, Marker marker) {
+    Stretch gap = producer.gapBeforeOpen;
+    if (gap == null || producer.open.earlier == null) {
+      return;
+    }
+    Run first = producer.open.withEarlier().get(0);
+    Stretch data = first.stretches.get(0);
+    boolean isFenced = producer.marker != null && producer.marker.epoch() > first.epoch;
+    if (first.epoch < producer.open.epoch
+        && !data.hasGapAfter()
+        && !first.mayHideMarker
+        && !isFenced) {
+      Stretch interrupted =
+          new Stretch(
+              -1,
+              data.offsets(),
+              data.lastTimestampMs(),
+              gap.leaderEpoch(),
+              gap.laterLeaderEpoch(),
+              true,
+              false,
+              false);
+      found.add(
+          new InterruptedData(
+              producerId,
+              first.epoch,
+              List.of(interrupted),
+              producer.marker,
+              marker,
+              true,
+              false,
+              false,
+              Remains.RETRIED_BATCHES,
+              producer.recent.around(),
+              Set.of()));
+    }
   }
 
   private void collect(long producerId, Producer producer, Ended ended, boolean isBySameLeader) {
@@ -453,6 +502,7 @@ public final class InterruptionScan {
         });
     collectDeleted(replica.untilNextStart());
     gapBetween(-1, replica.logEndOffset())
+        .filter(any -> collectsGaps)
         .ifPresent(
             gap ->
                 found.add(InterruptedData.ofOtherProducers(gap, Set.copyOf(producers.keySet()))));

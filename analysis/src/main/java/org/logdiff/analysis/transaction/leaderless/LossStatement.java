@@ -9,7 +9,6 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.CoordinatorWord;
-import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -120,9 +119,11 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
         .formatted(
             suspect.data().epoch(),
             last.offsets().last(),
-            suspect.data().remains() == Remains.BATCHES
-                ? "in leader epoch " + last.leaderEpoch()
-                : "below the log start",
+            switch (suspect.data().remains()) {
+              case BATCHES -> "in leader epoch " + last.leaderEpoch();
+              case RETRIED_BATCHES -> "in leader epoch " + last.laterLeaderEpoch();
+              case PRODUCER_STATE, NOTHING -> "below the log start";
+            },
             suspect.endsEpoch()
                 ? "the producer's next batch has a higher epoch than its marker can have"
                 : suspect.data().isOpen()

@@ -82,7 +82,14 @@ public record LostOnAllJudge(
       if (data.remains() == Remains.NOTHING) {
         losses.addAll(new SkipsWithoutData(this, data, alignment).find());
       } else {
-        transactionsIn(data, alignment).forEach(each -> judge(each).ifPresent(losses::add));
+        transactionsIn(data, alignment).stream()
+            .flatMap(each -> judge(each).stream())
+            // The gap before retried batches comes first, and may have shown their outcome.
+            .filter(
+                loss ->
+                    data.remains() != Remains.RETRIED_BATCHES
+                        || losses.stream().noneMatch(loss::isSame))
+            .forEach(losses::add);
         suspects(data.gapsAfter(), history)
             .forEach(gap -> losses.addAll(new SkipsWithoutData(this, gap, alignment).find()));
       }
