@@ -67,10 +67,12 @@ record MarkerRepair(Answers answers, Copy copy) {
         if (Said.MARKER_STEPS.containsKey(action.path("type").asText())) {
           for (String command : Questions.commands(action)) {
             String said = tools.run("{ " + command + "; } || echo \"ended with $?\"");
-            // A listing ends with status 3 if it has a doubt about any transaction of its
-            // partitions.
+            // txns ends with status 2 if it has a doubt about any transaction of its partitions.
+            // The step asks only whether the new plan still has the abort.
             boolean isListed =
-                command.startsWith("logdiff txns ") && said.strip().endsWith("ended with 3");
+                command.startsWith("logdiff txns ")
+                    && said.contains("what is listed may be incomplete")
+                    && said.contains(" abort --topic ");
             if (said.contains("ended with ") && !isListed) {
               answers
                   .tally()
