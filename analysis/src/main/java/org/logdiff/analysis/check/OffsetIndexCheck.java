@@ -53,6 +53,9 @@ final class OffsetIndexCheck implements IndexCheck {
   private boolean isAfterDamage;
   private int wrong;
 
+  /** About an entry that may be stale, until a right entry follows; or null. */
+  private FindingDraft withheld;
+
   OffsetIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
     this.replica = findings.context().replica();
@@ -80,6 +83,7 @@ final class OffsetIndexCheck implements IndexCheck {
     }
     next = 0;
     wrong = 0;
+    withheld = null;
     isAfterDamage = false;
   }
 
@@ -117,6 +121,9 @@ final class OffsetIndexCheck implements IndexCheck {
     if (next < entries.length && index.entry(entries[next]).position() == position) {
       if (index.entry(entries[next]).offset(baseOffset) < batchOffset) {
         wrong("the batch there begins at " + batchOffset + ", above the entry's offset");
+      } else if (withheld != null) {
+        findings.add(withheld);
+        withheld = null;
       }
       next++;
     }
@@ -148,7 +155,7 @@ final class OffsetIndexCheck implements IndexCheck {
       return; // one finding for each file: what follows from one fault need not be listed
     }
     OffsetIndexEntry entry = index.entry(entries[next]);
-    findings.add(
+    FindingDraft draft =
         findings
             .draft(
                 FindingKind.OFFSET_INDEX_WRONG_ENTRY,
@@ -171,6 +178,27 @@ final class OffsetIndexCheck implements IndexCheck {
                 (long) entries[next] * OffsetIndex.ENTRY_SIZE_BYTES,
                 OffsetIndex.ENTRY_SIZE_BYTES,
                 entry.offset(baseOffset),
-                "the entry"));
+                "the entry");
+    if (mayBeStale(entry)) {
+      withheld = draft;
+    } else {
+      findings.add(draft);
+    }
+  }
+
+  /**
+   * The log can have grown past a stale entry. Such entries are the last ones, and follow a change
+   * of leader.
+   */
+  private boolean mayBeStale(OffsetIndexEntry entry) {
+    return isActive
+        && !isCleanlyStopped
+        && index.preallocatedCount() > 0
+        && replica.leaderEpochs().entries().stream()
+            .skip(1)
+            .anyMatch(
+                epoch ->
+                    baseOffset <= epoch.startOffset()
+                        && epoch.startOffset() <= entry.offset(baseOffset));
   }
 }
