@@ -136,7 +136,7 @@ record LostOnAllWords(Subject subject) {
             hasOrdinaryTopic
                 && subject.findings().stream()
                     .anyMatch(each -> each.detail().has(Fact.BEGINS_BELOW_LOG_START)),
-            "Records below the log start offset have expired or were deleted on purpose. They matter only to consumers that read that part of the log earlier, so write nothing for them unless those consumers need it.")
+            "Records below the log start offset have expired or were deleted on purpose. They matter only to consumers that read that part of the log earlier, so write nothing for them unless those consumers need it. The earlier values of their keys are deleted too, so take those from the application. Write a tombstone only if the application confirms that the key should not exist.")
         .sayIf(
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_COMMIT),
             "Consumers may have read the aborted records in served.jsonl. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, write the earlier value or a tombstone for each key that was not written since.")
