@@ -197,6 +197,7 @@ public final class Checkup {
     List<CheckedPartition> partitions = new ArrayList<>();
     ClusterIds clusters = new ClusterIds();
     List<BrokersTogether> together = byCluster(jobs);
+    together.forEach(BrokersTogether::withdrawEndedLosses);
     together.forEach(BrokersTogether::addMisplacedGroups);
     for (BrokerJob job : jobs) {
       logDirs(job.broker(), job.metadata(), logDirsBeside(job.broker(), targets.brokers()))

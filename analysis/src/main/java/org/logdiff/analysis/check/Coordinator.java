@@ -30,6 +30,7 @@ import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
+import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
@@ -50,6 +51,7 @@ final class Coordinator {
   private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
   private final Map<Path, Contradiction> contradictions = new ConcurrentHashMap<>();
   private final Set<Path> withOpenTransaction = ConcurrentHashMap.newKeySet();
+  private final Map<Path, ReplicaLosses> lossesByReplica = new ConcurrentHashMap<>();
   private Outlooks outlooks;
 
   /** The log dirs of the cluster's other brokers. */
@@ -195,13 +197,11 @@ final class Coordinator {
     long inSyncMs =
         ReplicaAge.of(replica, -1, copyTimes.inSyncUntilMs(replica, partition, metadata))
             .inSyncMs();
-    List<LostOnAll> losses =
-        ofCluster()
-            .lostOnAll(
-                partition,
-                history,
-                interrupted,
-                List.of(ReplicaEnd.of(replica, inSyncMs, interrupted)));
+    ReplicaEnd end = ReplicaEnd.of(replica, inSyncMs, interrupted);
+    List<LostOnAll> losses = ofCluster().lostOnAll(partition, history, interrupted, List.of(end));
+    if (!losses.isEmpty()) {
+      lossesByReplica.put(source.directory(), new ReplicaLosses(end, losses));
+    }
     if (losses.stream().noneMatch(LostOnAll::isOpen)) {
       return new LostOnAllCheck.Judged(losses, List.of(), leaderless);
     }
@@ -219,6 +219,10 @@ final class Coordinator {
       ofCluster().askAbout(partition, losses, open);
     }
     return new LostOnAllCheck.Judged(losses, open, leaderless);
+  }
+
+  Optional<ReplicaLosses> lossesIn(ReplicaSource source) {
+    return Optional.ofNullable(lossesByReplica.get(source.directory()));
   }
 
   boolean hasOpenTransaction(ReplicaSource source) {

@@ -6,7 +6,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
@@ -28,7 +30,8 @@ public record ReplicaEnd(
     boolean isFetched,
     boolean isStoppedCleanly,
     Map<Long, Integer> epochsAfterData,
-    Set<Long> keptData) {
+    Set<Long> keptData,
+    LeaderEpochs leaderEpochs) {
 
   public static ReplicaEnd of(Replica replica, long inSyncMs, List<InterruptedData> interrupted) {
     Map<Long, Integer> epochs = new HashMap<>();
@@ -52,7 +55,19 @@ public record ReplicaEnd(
         replica.fetched().isPresent(),
         replica.lastStop().isKnownClean(),
         Map.copyOf(epochs),
-        Set.copyOf(kept));
+        Set.copyOf(kept),
+        replica.leaderEpochs());
+  }
+
+  /**
+   * Whether another log begins with this one, and no later election has made this one the leader's.
+   */
+  boolean isContinuedBy(ReplicaEnd other) {
+    OptionalInt lastEpoch = leaderEpochs.epochAt(logEndOffset - 1);
+    return other.logEndOffset > logEndOffset
+        && lastEpoch.isPresent()
+        && lastEpoch.equals(other.leaderEpochs.epochAt(logEndOffset - 1))
+        && leaderEpochs.latest().orElseThrow() <= other.leaderEpochs.latest().orElseThrow();
   }
 
   private static boolean hasBatchOf(long producerId, OffsetRange offsets, Replica replica) {

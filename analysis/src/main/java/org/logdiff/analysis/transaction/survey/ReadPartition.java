@@ -19,6 +19,7 @@ import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
+import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /**
@@ -144,9 +145,20 @@ record ReadPartition(
               judged.outlook(),
               judged.exhibits())
           .ifPresent(each -> notes.add(each.openNote(replica.broker().name())));
-      withOtherReplicas(replica, judged.outlook()).ifPresent(open::add);
+      if (!isEndedElsewhere(replica, judged.outlook().lostOnAll(), outlooks)) {
+        withOtherReplicas(replica, judged.outlook()).ifPresent(open::add);
+      }
     }
     return open;
+  }
+
+  private boolean isEndedElsewhere(ReadReplica replica, List<LostOnAll> open, Outlooks outlooks) {
+    ReplicaLosses own = new ReplicaLosses(replica.facts().end(), open);
+    return !open.isEmpty()
+        && replicas.stream()
+            .filter(other -> other.facts().logEndOffset() > replica.facts().logEndOffset())
+            .map(other -> new ReplicaLosses(other.facts().end(), shownBy(other, outlooks)))
+            .anyMatch(other -> open.stream().allMatch(loss -> own.isEndedOn(other, loss)));
   }
 
   /**
