@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Samples;
 
 /**
@@ -33,17 +36,25 @@ class StaleIndexEntryTest {
     int markerPosition =
         (int) Files.size(broker.resolve("foo-0/00000000000000000000.log")) - MARKER_BYTES;
     ByteBuffer index = ByteBuffer.allocate(64).putInt(offset).putInt(markerPosition - 1);
+    long markerMs =
+        RecordBatchHeader.read(
+                Files.readAllBytes(broker.resolve("foo-0/00000000000000000000.log")),
+                markerPosition)
+            .maxTimestamp();
+    ByteBuffer times = ByteBuffer.allocate(96).putLong(markerMs - 3_600_000).putInt(offset);
     if (isFollowed) {
+      times.putLong(markerMs).putInt(5);
       index.putInt(5).putInt(markerPosition);
     }
     Files.write(broker.resolve("foo-0/00000000000000000000.index"), index.array());
+    Files.write(
+        broker.resolve("foo-0/00000000000000000000.timeindex"),
+        isStopped ? Arrays.copyOf(times.array(), times.position()) : times.array());
     if (!isStopped) {
       Files.delete(broker.resolve(".kafka_cleanshutdown"));
     }
-    assertEquals(
-        isReported,
-        JsonRun.of("check", broker, "-p", "foo-0")
-            .findValuesAsText("id")
-            .contains("offset-index-wrong-entry"));
+    List<String> ids = JsonRun.of("check", broker, "-p", "foo-0").findValuesAsText("id");
+    assertEquals(isReported, ids.contains("offset-index-wrong-entry"));
+    assertEquals(isReported, ids.contains("time-index-wrong-entry"));
   }
 }

@@ -53,8 +53,7 @@ final class OffsetIndexCheck implements IndexCheck {
   private boolean isAfterDamage;
   private int wrong;
 
-  /** About an entry that may be stale, until a right entry follows; or null. */
-  private FindingDraft withheld;
+  private StaleEntries stale;
 
   OffsetIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
@@ -83,7 +82,7 @@ final class OffsetIndexCheck implements IndexCheck {
     }
     next = 0;
     wrong = 0;
-    withheld = null;
+    stale = new StaleEntries(findings, segment);
     isAfterDamage = false;
   }
 
@@ -121,9 +120,8 @@ final class OffsetIndexCheck implements IndexCheck {
     if (next < entries.length && index.entry(entries[next]).position() == position) {
       if (index.entry(entries[next]).offset(baseOffset) < batchOffset) {
         wrong("the batch there begins at " + batchOffset + ", above the entry's offset");
-      } else if (withheld != null) {
-        findings.add(withheld);
-        withheld = null;
+      } else {
+        stale.rightEntry();
       }
       next++;
     }
@@ -179,26 +177,6 @@ final class OffsetIndexCheck implements IndexCheck {
                 OffsetIndex.ENTRY_SIZE_BYTES,
                 entry.offset(baseOffset),
                 "the entry");
-    if (mayBeStale(entry)) {
-      withheld = draft;
-    } else {
-      findings.add(draft);
-    }
-  }
-
-  /**
-   * The log can have grown past a stale entry. Such entries are the last ones, and follow a change
-   * of leader.
-   */
-  private boolean mayBeStale(OffsetIndexEntry entry) {
-    return isActive
-        && !isCleanlyStopped
-        && index.preallocatedCount() > 0
-        && replica.leaderEpochs().entries().stream()
-            .skip(1)
-            .anyMatch(
-                epoch ->
-                    baseOffset <= epoch.startOffset()
-                        && epoch.startOffset() <= entry.offset(baseOffset));
+    stale.wrongEntry(draft, entry.offset(baseOffset), index.preallocatedCount() > 0);
   }
 }

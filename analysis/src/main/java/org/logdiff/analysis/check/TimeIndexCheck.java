@@ -42,6 +42,7 @@ final class TimeIndexCheck implements IndexCheck {
   private int next;
   private long largest;
   private boolean isTold;
+  private StaleEntries stale;
 
   TimeIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
@@ -59,6 +60,7 @@ final class TimeIndexCheck implements IndexCheck {
     next = 0;
     largest = Long.MIN_VALUE;
     isTold = false;
+    stale = new StaleEntries(findings, segment);
   }
 
   @Override
@@ -92,6 +94,8 @@ final class TimeIndexCheck implements IndexCheck {
         && index.entry(next).offset(baseOffset) <= lastOffset) {
       if (index.entry(next).timestamp() != largest) {
         wrong("the largest timestamp up to there is " + largest);
+      } else {
+        stale.rightEntry();
       }
       next++;
     }
@@ -139,7 +143,9 @@ final class TimeIndexCheck implements IndexCheck {
             .draft(
                 FindingKind.TIME_INDEX_WRONG_ENTRY,
                 "the time index of the segment at " + baseOffset + " is wrong")
-            .about(baseOffset);
+            .about(baseOffset)
+            .effect(
+                "lookups by timestamp may miss records or begin too early, and retention.ms may delete the segment too early or too late");
     if (next < index.entryCount()) {
       TimeIndexEntry entry = index.entry(next);
       draft
@@ -158,11 +164,10 @@ final class TimeIndexCheck implements IndexCheck {
               TimeIndex.ENTRY_SIZE_BYTES,
               entry.offset(baseOffset),
               "the entry");
+      stale.wrongEntry(draft, entry.offset(baseOffset), index.preallocatedCount() > 0);
     } else {
-      draft.observed("it has no entry; " + why).exhibit(file, 0, 0, null, "the index");
+      findings.add(
+          draft.observed("it has no entry; " + why).exhibit(file, 0, 0, null, "the index"));
     }
-    findings.add(
-        draft.effect(
-            "lookups by timestamp may miss records or begin too early, and retention.ms may delete the segment too early or too late"));
   }
 }
