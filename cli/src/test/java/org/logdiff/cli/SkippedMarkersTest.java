@@ -22,6 +22,7 @@ import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Sample;
@@ -210,9 +211,69 @@ class SkippedMarkersTest {
     assertEquals(List.of(ID), ids("compare", brokers, "table-0"));
   }
 
-  /** The edit turns the last marker of table-0 into a COMMIT. */
   @Test
   void aLaterMarkerOfTheSameTypeIsNoError() throws IOException {
+    List<Path> brokers = withLaterCommit();
+    assertEquals(List.of("harmless-marker-loss"), ids("check", brokers, "table-0"));
+    assertSays(text("compare", brokers, "-p", "table-0"), "table-0: consistent");
+  }
+
+  /**
+   * The edit ends broker 1's log before the later marker, and then gives broker 1 the newest leader
+   * epoch.
+   */
+  @ParameterizedTest
+  @CsvSource({"4, true", "5, true", "4, false", "5, false"})
+  void aFollowerThatWillFetchTheLaterMarkerIsNotStuck(int logEndOffset, boolean isHarmless)
+      throws IOException {
+    List<Path> brokers =
+        isHarmless ? withLaterCommit() : SAMPLE.copyTo(folder.resolve("copy")).brokers();
+    Path behind = brokers.get(0);
+    Omissions.remove(
+        behind, "\\.kafka_cleanshutdown|re.*-offset-checkpoint|table-0/(.*index|.*6\\.snapshot)");
+    keepBatches(behind.resolve("table-0"), offset -> offset < logEndOffset);
+    Path epochs = behind.resolve("table-0/leader-epoch-checkpoint");
+    List<String> entries =
+        new ArrayList<>(Files.readAllLines(epochs).subList(2, logEndOffset == 4 ? 3 : 4));
+    writeEpochs(epochs, entries);
+    String stuck = "next ABORT would hide";
+    for (String command : List.of("check", "txns")) {
+      assertSays(text(command, List.of(behind), "-p", "table-0"), stuck);
+      String text = text(command, brokers, "-p", "table-0");
+      assertFalse(text.contains(stuck) || text.contains("Waiting does not help"), text);
+      assertEquals(!isHarmless, text.contains("ABORT at offset 5 hides"), text);
+    }
+    entries.add("99 " + logEndOffset);
+    writeEpochs(epochs, entries);
+    assertSays(text("check", brokers, "-p", "table-0", "-v"), stuck);
+  }
+
+  private static void writeEpochs(Path checkpoint, List<String> entries) throws IOException {
+    Files.writeString(
+        checkpoint, "0\n" + entries.size() + "\n" + String.join("\n", entries) + "\n");
+  }
+
+  /**
+   * Retention has cut the leader epochs too, so that only a producer snapshot shows the
+   * transaction.
+   */
+  @Test
+  void aStuckSingleReplicaIsNotPassedOverAfterItsRecordsAreDeleted() throws IOException {
+    List<Path> one = without(METADATA).subList(0, 1);
+    for (String partition : List.of("foo-1", "foo-2")) {
+      retainFrom(one, partition, 4);
+      String snapshot = partition + "/00000000000000000005.snapshot";
+      Files.copy(SAMPLE.brokers().get(0).resolve(snapshot), one.get(0).resolve(snapshot));
+      String text = text("compare", one, "-p", partition);
+      assertTrue(
+          text.matches(
+              partition + ": (undetermined|INCONSISTENT).*consumers (get nothing|are stuck).*"),
+          text);
+    }
+  }
+
+  /** The edit turns the last marker of table-0 into a COMMIT. */
+  private List<Path> withLaterCommit() throws IOException {
     List<Path> brokers = without("table-0/.*txnindex");
     for (Path broker : brokers) {
       Path segment = broker.resolve("table-0").resolve(SEGMENT);
@@ -230,8 +291,7 @@ class SkippedMarkersTest {
               .putInt(marker + RecordBatchHeader.CRC_POSITION, (int) crc.getValue())
               .array());
     }
-    assertEquals(List.of("harmless-marker-loss"), ids("check", brokers, "table-0"));
-    assertSays(text("compare", brokers, "-p", "table-0"), "table-0: consistent");
+    return brokers;
   }
 
   /** The edit removes the aborted batch at offset 4 everywhere, and offsets 2 and 3 on broker 1. */

@@ -24,7 +24,6 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
@@ -33,6 +32,7 @@ import org.logdiff.analysis.transaction.health.ComparedOpenData;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.transaction.health.MissingState;
 import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.OpenDataNotes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
@@ -109,9 +109,7 @@ public record OpenOnAll(
       }
       return Optional.empty();
     }
-    if (outlook.reason() == Outlook.Reason.MAY_BE_COMMITTED) {
-      notes.add(mayHaveLostMarker(data));
-    }
+    OpenDataNotes.mayHaveLostMarker(context.partition(), outlook).ifPresent(notes::add);
     if (isPassed) {
       open.explainPassed(transaction);
     }
@@ -164,26 +162,7 @@ public record OpenOnAll(
         .map(each -> answer(each, List.of(replica)).outlook())
         .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
         .filter(each -> !each.isStuck() || each.data().producerId() != oldestProducerId)
-        .forEach(each -> notes.add(belowLogStart(each)));
-  }
-
-  private NotExamined mayHaveLostMarker(OpenData data) {
-    return LostOnAll.question(
-        context.partition(),
-        data.producerId(),
-        new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset())),
-        "the data either came after its marker or lost the marker in a change of leader, and only the application's team can know its outcome");
-  }
-
-  /** Nobody who looks at the records can see such a transaction. But it may simply be running. */
-  private static NotExamined belowLogStart(Outlook outlook) {
-    OpenData data = outlook.data();
-    return new NotExamined(
-        null,
-        "whether the open transaction of producer %d will end".formatted(data.producerId()),
-        "it begins at offset %d, below the log start, so read_committed consumers get nothing. Ask the running cluster with logdiff txns --open"
-            .formatted(data.firstOffset()),
-        outlook.isStuck() || outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY);
+        .forEach(each -> notes.add(OpenDataNotes.belowLogStart(each)));
   }
 
   /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.PartitionCoverage;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
@@ -20,7 +21,9 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TouchedTransactions;
+import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
+import org.logdiff.analysis.transaction.health.OpenDataNotes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
@@ -34,7 +37,7 @@ import org.logdiff.format.message.InternalTopic;
 /**
  * Examines a partition of which only one replica was given. That replica is enough to show a marker
  * that all replicas lack. Its log is read only if it has had transactions and a time without a
- * leader.
+ * leader, or if a transaction is open below its log start.
  */
 public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
 
@@ -61,7 +64,7 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
       try (Replica replica = opened.get().untilNextStart()) {
         LeaderHistory history = witnesses.leaderHistoryOf(source.partition(), List.of(source));
         Optional<PartitionDraft> draft =
-            mayLackMarker(replica, history)
+            mayLackMarker(replica, history) || isOpenBelowLogStart(replica)
                 ? examine(replica, history, given, notes)
                 : Optional.empty();
         if (draft.isPresent()) {
@@ -72,6 +75,24 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     } catch (IOException e) {
       return Optional.empty(); // the report already says that the partition was not compared
     }
+  }
+
+  /** The leader epochs of deleted records are gone too, so no outage can be ruled out. */
+  private static boolean isOpenBelowLogStart(Replica replica) {
+    return InheritedTransactions.of(replica).oldest().orElse(Long.MAX_VALUE)
+        < replica.logStartOffset();
+  }
+
+  private static Stream<NotExamined> doubtsAbout(
+      Outlook outlook, String partition, Replica replica) {
+    boolean isUnexplained =
+        outlook.lostOnAll().isEmpty() && outlook.data().firstOffset() < replica.logStartOffset();
+    return Stream.concat(
+        Stream.of(outlook)
+            .filter(any -> isUnexplained)
+            .map(OpenDataNotes::belowLogStart)
+            .filter(NotExamined::leavesVerdictOpen),
+        OpenDataNotes.mayHaveLostMarker(partition, outlook).stream());
   }
 
   private boolean mayLackMarker(Replica replica, LeaderHistory history) {
@@ -97,7 +118,7 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     List<LostOnAll> losses =
         witnesses.lostOnAll(
             partition, List.of(source), one, any -> facts.interrupted(), questions::add);
-    if (losses.isEmpty() && questions.isEmpty()) {
+    if (losses.isEmpty() && questions.isEmpty() && facts.open().isEmpty()) {
       return Optional.empty();
     }
     List<Outlook> open =
@@ -117,6 +138,9 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
         new LostOnAllFindings(partition.toString(), topicId, one).of(losses, open);
     losses.forEach(each -> each.question(partition.toString()).ifPresent(questions::add));
     questions.addAll(LostOnAllFindings.unconfirmed(partition.toString(), losses, open));
+    open.stream()
+        .flatMap(each -> doubtsAbout(each, partition.toString(), replica))
+        .forEach(questions::add);
     if (questions.isEmpty()
         && findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
       return Optional.empty();

@@ -1,0 +1,36 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.util.Optional;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+
+/** The comparison's notes about an open transaction, the same for one replica and for several. */
+public final class OpenDataNotes {
+  private OpenDataNotes() {}
+
+  /** Present if the evidence cannot distinguish late data from a lost COMMIT. */
+  public static Optional<NotExamined> mayHaveLostMarker(String partition, Outlook outlook) {
+    if (outlook.reason() != Outlook.Reason.MAY_BE_COMMITTED) {
+      return Optional.empty();
+    }
+    OpenData data = outlook.data();
+    return Optional.of(
+        LostOnAll.question(
+            partition,
+            data.producerId(),
+            new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset())),
+            "the data either came after its marker or lost the marker in a change of leader, and only the application's team can know its outcome"));
+  }
+
+  /** Nobody who looks at the records can see such a transaction. But it may simply be running. */
+  public static NotExamined belowLogStart(Outlook outlook) {
+    OpenData data = outlook.data();
+    return new NotExamined(
+        null,
+        "whether the open transaction of producer %d will end".formatted(data.producerId()),
+        "it begins at offset %d, below the log start, so read_committed consumers get nothing. Ask the running cluster with logdiff txns --open"
+            .formatted(data.firstOffset()),
+        outlook.isStuck() || outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY);
+  }
+}
