@@ -156,6 +156,15 @@ class NextElectionTest {
     assertEquals("safe", start(1).path("answer").asText());
   }
 
+  /** A copy of a running broker looks like the files of a killed one. */
+  @Test
+  void anElectionSaysWhichBrokerItTakesForCrashed() throws IOException {
+    cluster.killed(3).shortened(3, 0).offline(0, 1, 1);
+    cluster.set("unclean.leader.election.enable", "true");
+    assertSays("Only if Kafka is down on broker 3, start broker 1 first", start(3));
+    assertSays("If Kafka runs there, leave out this step", start(3));
+  }
+
   @Test
   void otherPartitionsAtStakeAreCopiedBeforeTheElectionStartsABroker() throws IOException {
     cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2).offline(1, 2, 2);

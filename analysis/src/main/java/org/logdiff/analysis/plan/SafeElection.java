@@ -111,6 +111,18 @@ public final class SafeElection {
     return brokers(way -> way.excluded.stream().filter(way::runs));
   }
 
+  /** The excluded brokers that are taken for crashed. A copy of a running broker looks the same. */
+  public List<Broker> perhapsRunning() {
+    return brokers(
+        way ->
+            way.excluded.stream()
+                .filter(
+                    node ->
+                        !way.runs(node)
+                            && way.forecast.logs().containsKey(node)
+                            && !way.forecast.wasShutdownClean(node)));
+  }
+
   public List<Broker> toStart() {
     return brokers(way -> Stream.of(way.leader).filter(node -> !way.runs(node)));
   }

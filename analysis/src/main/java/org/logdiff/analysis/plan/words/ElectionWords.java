@@ -19,6 +19,11 @@ record ElectionWords(Subject subject) {
     AdviceBuilder advice =
         new AdviceBuilder(title(election))
             .sayIf(
+                !election.perhapsRunning().isEmpty(),
+                "The files do not show whether Kafka still runs on "
+                    + Subject.together(election.perhapsRunning())
+                    + ". If Kafka runs there, leave out this step, because a broker that starts now can truncate its records. Run logdiff compare on new copies instead.")
+            .sayIf(
                 !election.unseen().isEmpty(),
                 (election.areUnseenLogsMissing() ? "A missing log" : "A replica that was not given")
                     + " may have more records, which this election would discard. If its log dir still exists, run logdiff again with it, and follow that plan instead.")
@@ -92,6 +97,9 @@ record ElectionWords(Subject subject) {
                   ? "bring back the missing logs of " + Subject.together(election.unseen())
                   : "run logdiff with " + Subject.together(election.unseen()) + " too")
               + "; if that is impossible");
+    }
+    if (!election.perhapsRunning().isEmpty()) {
+      parts.add("only if Kafka is down on " + Subject.together(election.perhapsRunning()));
     }
     if (!election.toStop().isEmpty()) {
       parts.add("stop " + Subject.together(election.toStop()));
