@@ -189,7 +189,8 @@ final class Coordinator {
       throws IOException {
     TopicPartition partition = source.partition();
     LeaderHistory history = LeaderHistory.of(metadata, partition, List.of(source));
-    if (LostOnAllJudge.suspects(interrupted, history).isEmpty()) {
+    List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted, history);
+    if (suspects.isEmpty()) {
       return new LostOnAllCheck.Judged(List.of(), List.of(), List.of());
     }
     List<InterruptedData> leaderless =
@@ -199,9 +200,11 @@ final class Coordinator {
             .inSyncMs();
     ReplicaEnd end = ReplicaEnd.of(replica, inSyncMs, interrupted);
     List<LostOnAll> losses = ofCluster().lostOnAll(partition, history, interrupted, List.of(end));
-    if (!losses.isEmpty()) {
-      lossesByReplica.put(source.directory(), new ReplicaLosses(end, losses));
-    }
+    List<InterruptedData> withData =
+        suspects.stream()
+            .filter(data -> data.remains() != InterruptedData.Remains.NOTHING)
+            .toList();
+    lossesByReplica.put(source.directory(), new ReplicaLosses(end, withData, losses));
     if (losses.stream().noneMatch(LostOnAll::isOpen)) {
       return new LostOnAllCheck.Judged(losses, List.of(), leaderless);
     }

@@ -67,7 +67,12 @@ public record ReplicaEnd(
     return other.logEndOffset > logEndOffset
         && lastEpoch.isPresent()
         && lastEpoch.equals(other.leaderEpochs.epochAt(logEndOffset - 1))
-        && leaderEpochs.latest().orElseThrow() <= other.leaderEpochs.latest().orElseThrow();
+        && !knowsLaterLeaderThan(other);
+  }
+
+  /** If so, the other replica may have to truncate the batches that only its log has. */
+  public boolean knowsLaterLeaderThan(ReplicaEnd other) {
+    return leaderEpochs.latest().orElse(-1) > other.leaderEpochs.latest().orElse(Integer.MAX_VALUE);
   }
 
   private static boolean hasBatchOf(long producerId, OffsetRange offsets, Replica replica) {

@@ -153,11 +153,15 @@ record ReadPartition(
   }
 
   private boolean isEndedElsewhere(ReadReplica replica, List<LostOnAll> open, Outlooks outlooks) {
-    ReplicaLosses own = new ReplicaLosses(replica.facts().end(), open);
+    ReplicaLosses own =
+        new ReplicaLosses(replica.facts().end(), replica.facts().interrupted(), open);
     return !open.isEmpty()
         && replicas.stream()
             .filter(other -> other.facts().logEndOffset() > replica.facts().logEndOffset())
-            .map(other -> new ReplicaLosses(other.facts().end(), shownBy(other, outlooks)))
+            .map(
+                other ->
+                    new ReplicaLosses(
+                        other.facts().end(), other.facts().interrupted(), shownBy(other, outlooks)))
             .anyMatch(other -> open.stream().allMatch(loss -> own.isEndedOn(other, loss)));
   }
 
@@ -189,8 +193,15 @@ record ReadPartition(
     if (ended.isEmpty() || (isStuck && outlook.waiting() == Outlook.Waiting.DOES_NOT_HELP)) {
       return Optional.of(outlook);
     }
+    // After a clean election, the coordinator sends the new leader the marker again.
+    boolean mayFetchMarker =
+        outlook.waiting() == Outlook.Waiting.HELPS
+            || !ended.stream()
+                .map(ReplicaFacts::end)
+                .allMatch(replica.facts().end()::knowsLaterLeaderThan);
     boolean isBehind =
         !isStuck
+            && mayFetchMarker
             && ended.stream()
                 .allMatch(other -> other.logEndOffset() > replica.facts().logEndOffset());
     return isBehind

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.transaction.model.TransactionLife.Count;
 import org.logdiff.samples.Effort;
@@ -38,14 +39,18 @@ class TransactionLifeTest {
 
   /**
    * Skipped markers: before a leader epoch without records, and before a transaction that still
-   * runs.
+   * runs. With seed -44, only the newest copy has the later marker.
    */
   @ParameterizedTest
-  @ValueSource(ints = {-44, -56, -200})
-  void skippedMarkersAreNamedAndNeverAbortedWrongly(int seed) throws IOException {
+  @CsvSource({
+    "-44, SKIPPED_AND_REPLACED_NAMED",
+    "-56, MARKER_LOST_ON_ALL_REPLICAS",
+    "-200, MARKER_LOST_ON_ALL_REPLICAS"
+  })
+  void skippedMarkersAreNamedAndNeverAbortedWrongly(int seed, String answer) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());
-    assertTrue(life.story().contains("MARKER_LOST_ON_ALL_REPLICAS"), life.story());
+    assertTrue(life.story().contains(answer), life.story());
   }
 
   /**
