@@ -272,6 +272,41 @@ class SkippedMarkersTest {
     }
   }
 
+  /** The edit ends both logs while the older client's next transaction is running. */
+  @Test
+  void aRunningTransactionDoesNotHideTheSkipBeforeIt() throws IOException {
+    List<Path> brokers =
+        without(
+            METADATA
+                + "|\\.kafka_cleanshutdown|re.*-offset-checkpoint|(foo-3|"
+                + STATE
+                + ")/(.*index|.*snapshot|leader-epoch-checkpoint)");
+    for (Path broker : brokers) {
+      keepBatches(broker.resolve("foo-3"), offset -> offset < 5);
+      keepBatches(broker.resolve(STATE), offset -> offset < 39);
+    }
+    assertSays(
+        text("compare", brokers, "-p", "foo-3", "--broker-logs", LOGS),
+        "foo-3: undetermined",
+        "producer 3 for offsets 2-4",
+        "also the ABORT at a timeout");
+  }
+
+  /** The edit leaves the first transaction of foo-0, and removes its COMMIT on broker 1. */
+  @Test
+  void aLeaderThatWasElectedWithoutAMarkerIsNotMerelyBehind() throws IOException {
+    List<Path> brokers =
+        without(METADATA + "|" + STATE + "|re.*-offset-checkpoint|foo-0/(.*index|.*snapshot)");
+    for (Path broker : brokers) {
+      keepBatches(broker.resolve("foo-0"), offset -> offset < (broker.endsWith("kafka1") ? 1 : 2));
+      writeEpochs(broker.resolve("foo-0/leader-epoch-checkpoint"), List.of("0 0"));
+    }
+    assertSays(text("txns", brokers, "-p", "foo-0"), "No transaction is open");
+    writeEpochs(brokers.get(0).resolve("foo-0/leader-epoch-checkpoint"), List.of("0 0", "1 1"));
+    assertSays(
+        text("txns", brokers, "-p", "foo-0"), "hold back the last stable offset", "Compare foo-0");
+  }
+
   /** The edit turns the last marker of table-0 into a COMMIT. */
   private List<Path> withLaterCommit() throws IOException {
     List<Path> brokers = without("table-0/.*txnindex");

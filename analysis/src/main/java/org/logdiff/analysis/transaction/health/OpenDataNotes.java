@@ -31,6 +31,8 @@ public final class OpenDataNotes {
         "whether the open transaction of producer %d will end".formatted(data.producerId()),
         "it begins at offset %d, below the log start, so read_committed consumers get nothing. Ask the running cluster with logdiff txns --open"
             .formatted(data.firstOffset()),
-        outlook.isStuck() || outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY);
+        outlook.isStuck()
+            || outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY
+            || outlook.reason() == Outlook.Reason.ENTRY_OLDER);
   }
 }

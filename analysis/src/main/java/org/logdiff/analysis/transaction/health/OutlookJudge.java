@@ -152,7 +152,8 @@ public final class OutlookJudge {
                 .anyMatch(
                     each ->
                         each.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA
-                            || each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON);
+                            || each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON
+                            || each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT);
     return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
   }
 
@@ -160,6 +161,7 @@ public final class OutlookJudge {
     return switch (loss.doubt()) {
       case NONE -> true;
       case MAY_HAVE_GONE_ON,
+          MAY_HAVE_JOINED_NEXT,
           MAY_HAVE_MISSED_MARKER,
           MAY_HAVE_HAD_MARKER,
           MAY_HAVE_HAD_NO_DATA,

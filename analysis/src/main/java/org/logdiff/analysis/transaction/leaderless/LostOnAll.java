@@ -48,6 +48,11 @@ public record LostOnAll(
     MAY_STILL_COME,
     /** The producer has more open data of the same epoch, which may be of the same transaction. */
     MAY_HAVE_GONE_ON,
+    /**
+     * The same, but a transaction that fits the earlier data was completed while the partition had
+     * no leader.
+     */
+    MAY_HAVE_JOINED_NEXT,
     /** The entries are gone that would distinguish the loss from an older client's late data. */
     MAY_BE_LATE_DATA,
     /** The marker is lost only if the coordinator's log shows that one was due. */
@@ -185,6 +190,16 @@ public record LostOnAll(
    * show that.
    */
   public Optional<NotExamined> question(String partition) {
+    if (doubt == Doubt.MAY_HAVE_JOINED_NEXT) {
+      return Optional.of(
+          question(
+              partition,
+              producerId,
+              offsets,
+              "a transaction ended while the partition had no leader (KAFKA-20734), and the producer has written more since. Consumers wait for the next marker. That marker, also the ABORT at a timeout, can give the earlier records the wrong outcome. Export those offsets now with "
+                  + exportOptions()
+                  + ", and run logdiff again after that marker"));
+    }
     if (isOpen() || isProven() || doubt == Doubt.MAY_HAVE_MISSED_MARKER) {
       return Optional.empty();
     }
@@ -208,8 +223,8 @@ public record LostOnAll(
                               ? "Give the coordinator's server.log to logdiff compare with --broker-logs, to see whether it skipped the marker"
                               : "Unless an operator wrote that marker, ask the application's team to check for missing records")
                       : "Export those offsets with "
-                          + (offsets.first() < logStartOffset ? "--with-deleted " : "")
-                          + "--isolation read_uncommitted, and ask the application's team which records were committed");
+                          + exportOptions()
+                          + ", and ask the application's team which records were committed");
         };
     return Optional.of(question(partition, producerId, offsets, why.formatted(harm)));
   }
@@ -223,6 +238,11 @@ public record LostOnAll(
             .formatted(Shown.partition(partition), producerId, inWords(offsets)),
         why,
         true);
+  }
+
+  private String exportOptions() {
+    return (offsets.first() < logStartOffset ? "--with-deleted " : "")
+        + "--isolation read_uncommitted";
   }
 
   private String offsetsInWords() {

@@ -9,6 +9,9 @@ final class StillRunning implements OtherCause {
   @Override
   public Verdict judge(UnmarkedData suspect) {
     Match match = suspect.match();
+    if (!match.isComplete() && mayBeginWithSkippedTransaction(suspect)) {
+      return Verdict.leaves(Doubt.MAY_HAVE_JOINED_NEXT);
+    }
     if (match.isLogged()) {
       return match.isComplete() || (suspect.hasEnded() && !match.isByEpoch())
           ? Verdict.RULED_OUT
@@ -23,5 +26,14 @@ final class StillRunning implements OtherCause {
             && !suspect.interrupted().hasGapAfter()
         ? Verdict.leaves(Doubt.MAY_HAVE_GONE_ON)
         : Verdict.EXPLAINS;
+  }
+
+  /** An older client keeps its epoch, so only its next marker shows where one transaction ended. */
+  private static boolean mayBeginWithSkippedTransaction(UnmarkedData suspect) {
+    return suspect.data().isOpen()
+        && !suspect.hasEnded()
+        && suspect.match().owners().stream()
+            .filter(owner -> owner.hasEntries() && owner.times().isComplete())
+            .anyMatch(suspect::isSkippedBeforeLaterData);
   }
 }

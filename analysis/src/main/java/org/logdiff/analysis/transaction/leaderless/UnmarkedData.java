@@ -90,6 +90,17 @@ record UnmarkedData(
         || outages().stream().anyMatch(each -> isSkippedIn(each, owner, marginMs));
   }
 
+  /** Whether a transaction's marker was skipped, and the producer has written after an outage. */
+  boolean isSkippedBeforeLaterData(LoggedTransaction owner) {
+    return stretches.stream()
+        .filter(each -> !each.isAtLogEnd())
+        .anyMatch(
+            each ->
+                history().skipOf(owner).isPresent()
+                    || history().outagesAfter(each).stream()
+                        .anyMatch(outage -> isSkippedIn(outage, owner, 0)));
+  }
+
   boolean isSkippedIn(Outage outage, LoggedTransaction owner, long marginMs) {
     return history()
         .isSkippedIn(outage, owner.decidedMs() + controllerSkewMs(), completedMs(owner), marginMs);
