@@ -88,8 +88,8 @@ class TailCopiesTest {
   @Test
   void plansThatWaitForEachOtherOfferTheCopiesAsAnAlternative() throws Exception {
     cluster.offline(0, 1, 1).offline(1, 3, 3).set("unclean.leader.election.enable", "true");
-    assertTrue(start(3).toString().contains("Start broker 1 first"));
-    assertTrue(start(1).toString().contains("Start broker 3 first"));
+    assertTrue(start(3).toString().contains(", start broker 1 first"));
+    assertTrue(start(1).toString().contains(", start broker 3 first"));
 
     assertEquals(List.of(0, 0), copyTails(start(1)));
     assertEquals("safe", start(1).path("answer").asText());
