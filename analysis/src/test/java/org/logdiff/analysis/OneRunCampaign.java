@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.words.PlanOutline;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.disk.EvidenceView;
@@ -109,6 +112,11 @@ final class OneRunCampaign {
             ? 1
             : 0;
     Plan plan = Comparison.resultOf(new EvidenceView(), report).plan();
+    if (Stream.of(PlanOutline.of(plan.steps()), PlanOutline.inFull(plan.steps()))
+        .flatMap(List::stream)
+        .anyMatch(OneRunCampaign::hidesCondition)) {
+      fail("a step depends on the answer, and its title does not say so", seed);
+    }
     RepairCheck check = new RepairCheck(life, seed, Knowledge.NO_METADATA, plan);
     RepairCheck.Outcome outcome = check.carryOut(0, Operator.Mishap.NONE, null);
     outcome.problems().forEach(problem -> fail(problem, seed));
@@ -124,6 +132,18 @@ final class OneRunCampaign {
       sampled.problems().forEach(problem -> fail(problem + ", after the sample", seed));
       afterSample.add(sampled.keysOnlySaved());
     }
+  }
+
+  private static boolean hidesCondition(PlanOutline.Line line) {
+    List<Precondition> needed =
+        line.step().actions().stream().flatMap(each -> each.preconditions().stream()).toList();
+    if (line.step().phase() == Phase.MOVE_AFTER_ANSWER
+        || needed.contains(Precondition.SOURCE_HAS_DECIDED_KEYS)) {
+      return !line.title().matches("If the answer .*|After the answer.* only if .*");
+    }
+    return line.step().phase() == Phase.REBUILD
+        && needed.contains(Precondition.KEYS_DECIDED)
+        && !line.title().contains("the answer");
   }
 
   private static End endOf(Plan plan, RepairCheck.Outcome outcome) {

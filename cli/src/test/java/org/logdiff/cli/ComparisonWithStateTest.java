@@ -177,7 +177,9 @@ class ComparisonWithStateTest {
             "Broker 2 is probably wrong");
 
     assertFalse(
-        run.text().replace("Rebuild from a replica that fits the answer", "").contains("Rebuild"),
+        run.text()
+            .replace("Rebuild from a replica that fits the answer", "")
+            .matches("(?is).*rebuild \\S+ on .*"),
         run.out());
   }
 }

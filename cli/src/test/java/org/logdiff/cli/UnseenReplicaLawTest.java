@@ -171,7 +171,7 @@ class UnseenReplicaLawTest {
         without(sample, 3, "-t", "foo", "-t", "twin", "--config", topics, "--disputed-keys", keys);
     assertTrue(
         text.matches(
-            "(?s).*with broker 3; the repair of foo-0 depends on it.*should exist.*Rebuild twin-0 on.*"),
+            "(?s).*with broker 3; the repair of foo-0 depends on it.*should exist.*After the answer, rebuild twin-0 on.*"),
         text);
     String saved = Files.readString(keys);
     assertTrue(saved.contains("twin") && !saved.contains("foo"), saved);

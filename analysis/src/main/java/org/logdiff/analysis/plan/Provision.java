@@ -103,6 +103,7 @@ public enum Provision {
       ClusterAction.WRITE_FOR_CONSUMERS,
       ClusterAction.REBUILD_ON_DISK,
       ClusterAction.WRITE_TOMBSTONES),
+  /** The replica may be the correct one, and another answer leaves it as it is. */
   RESTS_ON_OWNERS_ANSWER(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),
   /** Nobody is asked about some entries of an internal topic, because they have expired. */
   DROPS_EXPIRED_ENTRIES(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),
@@ -232,7 +233,9 @@ public enum Provision {
       case FOLLOWS_LIKELIEST_CAUSE ->
           all(action.phase().isUrgent()).and(partition(each -> each.correct().isEmpty()));
       case RESTS_ON_OWNERS_ANSWER ->
-          target -> target.preconditions().contains(Precondition.ASKED_KEYS_DELETED);
+          target ->
+              target.preconditions().contains(Precondition.ASKED_KEYS_DELETED)
+                  || target.preconditions().contains(Precondition.SOURCE_HAS_DECIDED_KEYS);
       case DROPS_EXPIRED_ENTRIES ->
           partition(
               each ->

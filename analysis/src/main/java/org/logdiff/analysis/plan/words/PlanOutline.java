@@ -10,7 +10,6 @@ import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
-import org.logdiff.analysis.plan.Provision;
 
 /** The steps of a plan for one screen. Those of a long plan get about one line each. */
 public final class PlanOutline {
@@ -96,7 +95,7 @@ public final class PlanOutline {
     return phase.compareTo(Phase.MOVE_AFTER_ANSWER) >= 0 && !phase.needsAnotherRun();
   }
 
-  /** Any other rebuild keeps its title, which has a condition. */
+  /** Any other rebuild keeps its whole title, which has a condition of its own. */
   private static boolean isPlainRebuild(Plan.Step step) {
     return is(step, ClusterAction.REBUILD_BY_REASSIGNMENT)
         && step.actions().stream()
@@ -105,7 +104,7 @@ public final class PlanOutline {
                     action.started().isEmpty()
                         && action.leftStopped().isEmpty()
                         && !action.preconditions().contains(Precondition.SOURCE_COMPARED)
-                        && action.targets(Provision.RESTS_ON_STATEMENT).isEmpty());
+                        && new Subject(action).reservation().isEmpty());
   }
 
   private static boolean is(Plan.Step step, ActionType type) {
@@ -116,10 +115,7 @@ public final class PlanOutline {
     Subject subject = new Subject(step.actions().get(0), step.actions(), true);
     if (isPlainRebuild(step)) {
       List<Broker> brokers = step.actions().stream().map(Action::broker).distinct().toList();
-      return "Rebuild "
-          + subject.partitions()
-          + " on "
-          + Subject.together(brokers)
+      return new RebuildTitle(subject).on(Subject.together(brokers))
           + (brokers.size() > 1 ? ", one broker at a time" : "");
     }
 

@@ -51,7 +51,6 @@ import org.logdiff.format.TopicPartition;
 /** Moving leadership, and making a replica anew from the leader. */
 record RebuildWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
-  private static final String AFTER_ANSWER = "After the answer, ";
   private static final String BATCH = "batch-";
 
   Advice moveLeadership() {
@@ -68,7 +67,9 @@ record RebuildWords(Subject subject) {
             .allMatch(target -> target.assessment().wrong().size() == wrong.size());
     String title =
         (!subject.action().phase().isUrgent()
-                ? AFTER_ANSWER + "move"
+                ? "If the answer proves "
+                    + (hasSameWrong && !wrong.isEmpty() ? Words.and(wrong) : "the leader")
+                    + " wrong, move"
                 : started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
             + " the leadership of "
             + subject.partitionsByName()
@@ -488,16 +489,8 @@ record RebuildWords(Subject subject) {
         : " The broker copies about " + Figures.bytes(bytes.getAsLong()) + ".";
   }
 
-  /** Where only this replica was examined, it may be the best one. */
   String title() {
-    return (subject.has(Provision.RESTS_ON_OWNERS_ANSWER)
-            ? AFTER_ANSWER + "rebuild "
-            : subject.action().preconditions().contains(SOURCE_COMPARED)
-                ? "If another replica is correct, rebuild "
-                : "Rebuild ")
-        + subject.partitions()
-        + " on "
-        + subject.broker();
+    return new RebuildTitle(subject).on(subject.broker());
   }
 
   private Command describe() {
