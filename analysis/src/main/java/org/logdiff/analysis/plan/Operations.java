@@ -41,6 +41,7 @@ final class Operations {
       case KEEP_STOPPED ->
           action.isForQuorum() ? List.of(KEEP_STOPPED.of(Nodes.ALL)) : own(KEEP_STOPPED);
       case ELECT_COMPLETE_REPLICA -> SafeElection.of(action.assessments()).operations();
+      case COPY_LOG_TAILS -> TailCopies.stopsRecipient(action) ? own(STOP) : List.of();
       case START_IN_ORDER -> startInOrder();
       case MOVE_LEADERSHIP -> startFirst();
       case CATCH_UP -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);

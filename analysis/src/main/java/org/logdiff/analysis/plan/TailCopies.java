@@ -147,6 +147,15 @@ public final class TailCopies {
         .toList();
   }
 
+  /** Only a broker that is known to run is stopped. Any other that runs refutes the forecast. */
+  public static boolean stopsRecipient(Action copy) {
+    return copy.assessments().stream()
+        .flatMap(partition -> partition.placement().forecast().stream())
+        .allMatch(
+            next ->
+                !next.isAfterCrash() && next.state().running().contains(copy.broker().nodeId()));
+  }
+
   /** From a replica without a known loss, if there is one. */
   public static Optional<MissingTail> tailFor(int node, Assessment partition) {
     List<Integer> wrong = partition.lacking().stream().map(each -> each.broker().nodeId()).toList();

@@ -54,4 +54,13 @@ public record Advice(
     }
     return places;
   }
+
+  /** The same advice, in which one instruction begins with further sentences. */
+  Advice beginning(int index, String sentences) {
+    List<Instruction> all = new ArrayList<>(instructions);
+    Instruction own = all.get(index);
+    all.set(
+        index, new Instruction(sentences + " " + own.text, own.commands, own.hosts, own.logDir));
+    return new Advice(title, all, risk, spelledOut);
+  }
 }

@@ -33,10 +33,7 @@ record ElectionWords(Subject subject) {
             .on(Nodes.REPLICAS);
     if (!election.toStop().isEmpty()) {
       advice
-          .say(
-              "Stop "
-                  + Subject.together(election.toStop())
-                  + " with a clean shutdown. Partitions that have no other in-sync replica are offline meanwhile.")
+          .say("Stop " + Subject.together(election.toStop()) + " with a clean shutdown.")
           .asking(Operation.Type.STOP);
     }
     if (!election.excluded().isEmpty()) {

@@ -10,7 +10,9 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.RescueStep;
@@ -31,6 +33,10 @@ public final class PlanWords {
               "SERVER_PROPERTIES", "the path of the node's properties file",
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
               "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
+
+  /** The evidence has only some of a broker's partitions, and is older than the stop. */
+  private static final String BEFORE_STOP =
+      "If a broker that this step needs stopped is running, first run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Each listed partition with that broker in its ISR will refuse acks=all or be offline, so go on only if that is acceptable.";
 
   private PlanWords() {}
 
@@ -56,6 +62,19 @@ public final class PlanWords {
   }
 
   static Advice of(Subject subject) {
+    Advice advice = ofType(subject);
+    List<Operation> operations = subject.action().operations();
+    return operations.stream()
+        .filter(each -> each.type() == Operation.Type.STOP && !each.nodes().equals(Nodes.ALL))
+        .findFirst()
+        .map(
+            stop ->
+                advice.beginning(
+                    advice.placesOf(operations).get(operations.indexOf(stop)), BEFORE_STOP))
+        .orElse(advice);
+  }
+
+  private static Advice ofType(Subject subject) {
     Action action = subject.action();
     if (action.type() instanceof ClusterAction type) {
       return new ClusterWords(subject).of(type);

@@ -39,15 +39,23 @@ record TailCopyWords(Subject subject) {
 
     AdviceBuilder advice =
         new AdviceBuilder(
-                "Copy the missing end of %s to %s, then run logdiff again"
-                    .formatted(
-                        subject.partitions(),
-                        Subject.together(subject.alike().stream().map(Action::broker).toList())))
-            .say(
-                "Stop "
-                    + recipient.name()
-                    + " with a clean shutdown, if it runs. Partitions that have no other in-sync replica are offline meanwhile. Start no broker during this step.")
-            .asking(Operation.Type.STOP);
+            "Copy the missing end of %s to %s, then run logdiff again"
+                .formatted(
+                    subject.partitions(),
+                    Subject.together(subject.alike().stream().map(Action::broker).toList())));
+    if (TailCopies.stopsRecipient(subject.action())) {
+      advice
+          .say(
+              "Stop "
+                  + recipient.name()
+                  + " with a clean shutdown. Start no broker during this step.")
+          .asking(Operation.Type.STOP);
+    } else {
+      advice.say(
+          "Check that Kafka is down on "
+              + recipient.name()
+              + ". If Kafka runs there, this plan ends: leave the broker running, and compare with --bootstrap-server. Start no broker during this step.");
+    }
     rowsBySource.forEach(
         (node, rows) -> {
           Broker source = SafeElection.broker(node, subject.action().assessments());
