@@ -16,6 +16,8 @@ module org.logdiff.format {
   exports org.logdiff.format.internal;
   exports org.logdiff.format.layout;
   exports org.logdiff.format.message;
+  exports org.logdiff.format.pattern to
+      org.logdiff.analysis;
   exports org.logdiff.format.snapshot;
   exports org.logdiff.format.privacy to
       org.logdiff.analysis;

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
@@ -30,6 +32,7 @@ record ProducerHistory(
     List<CoordinatorEntry> entries,
     List<CoordinatorTransaction> transactions,
     Map<Short, List<Integer>> byDataEpoch,
+    EpochEnds epochEnds,
     ReadableOffsets readable,
     boolean isEndKnown,
     boolean isRetired,
@@ -38,19 +41,24 @@ record ProducerHistory(
     boolean isConsistent,
     AtomicReference<Map.Entry<TopicPartition, List<LoggedTransaction>>> latestSequence) {
   ProducerHistory {
-    entries = List.copyOf(entries);
-    transactions = List.copyOf(transactions);
+    entries = LazyList.copyOf(entries);
+    transactions = LazyList.copyOf(transactions);
   }
 
   static ProducerHistory of(long producerId, List<CoordinatorEntry> entries, StateLog log) {
     Builder builder = new Builder(producerId);
-    entries.forEach(builder::add);
+    EpochEnds epochEnds = new EpochEnds(producerId, entries);
+    for (int row = 0; row < entries.size(); row++) {
+      builder.add(entries.get(row), row);
+      epochEnds.add(row);
+    }
     builder.close();
     return new ProducerHistory(
         producerId,
         entries,
-        builder.transactions,
+        builder.transactionsAmong(entries),
         builder.byDataEpoch,
+        epochEnds,
         log.readable(),
         !entries.isEmpty() && log.endsWith(entries.get(entries.size() - 1)),
         !entries.isEmpty() && log.isSuperseded(entries.get(entries.size() - 1)),
@@ -77,13 +85,13 @@ record ProducerHistory(
 
   /** Entries in two partitions of the topic: no coordinator does that, so nothing is concluded. */
   ProducerHistory inconsistent(ProducerHistory other) {
-    List<CoordinatorEntry> all = new ArrayList<>(entries);
-    all.addAll(other.entries);
+    List<CoordinatorEntry> all = LazyList.concat(List.of(entries, other.entries));
     return new ProducerHistory(
         producerId,
         all,
         List.of(),
         Map.of(),
+        epochEnds,
         readable,
         false,
         false,
@@ -96,16 +104,22 @@ record ProducerHistory(
   /** Gathers entries that belong to one transaction. */
   private static final class Builder {
     private final long producerId;
-    private final List<CoordinatorTransaction> transactions = new ArrayList<>();
+
+    /** The first and the last row of each transaction. */
+    private final IntStream.Builder bounds = IntStream.builder();
+
     private final Map<Short, List<Integer>> byDataEpoch = new HashMap<>();
     private final List<CoordinatorEntry> current = new ArrayList<>();
     private boolean isConsistent = true;
+    private String lastTransactionalId;
+    private int lastRow;
+    private int count;
 
     Builder(long producerId) {
       this.producerId = producerId;
     }
 
-    void add(CoordinatorEntry entry) {
+    void add(CoordinatorEntry entry, int row) {
       if (!entry.transactionalId().equals(transactionalId(entry))) {
         isConsistent = false;
       }
@@ -114,8 +128,10 @@ record ProducerHistory(
         case ONGOING, PREPARE_COMMIT, PREPARE_ABORT, COMPLETE_COMMIT, COMPLETE_ABORT -> {
           if (!continues(entry)) {
             close();
+            bounds.add(row);
           }
           current.add(entry);
+          lastRow = row;
         }
         case DEAD, PREPARE_EPOCH_FENCE, UNKNOWN -> isConsistent = false;
       }
@@ -125,9 +141,7 @@ record ProducerHistory(
       if (!current.isEmpty()) {
         return current.get(0).transactionalId();
       }
-      return transactions.isEmpty()
-          ? orElse.transactionalId()
-          : transactions.get(transactions.size() - 1).transactionalId();
+      return count == 0 ? orElse.transactionalId() : lastTransactionalId;
     }
 
     /** Whether an entry belongs to the transaction that is being gathered. */
@@ -155,11 +169,21 @@ record ProducerHistory(
       if (!current.isEmpty()) {
         CoordinatorTransaction transaction = new CoordinatorTransaction(producerId, current);
         for (Short epoch : transaction.dataEpochs()) {
-          byDataEpoch.computeIfAbsent(epoch, e -> new ArrayList<>(1)).add(transactions.size());
+          byDataEpoch.computeIfAbsent(epoch, e -> new ArrayList<>(1)).add(count);
         }
-        transactions.add(transaction);
+        lastTransactionalId = transaction.transactionalId();
+        bounds.add(lastRow);
+        count++;
         current.clear();
       }
+    }
+
+    List<CoordinatorTransaction> transactionsAmong(List<CoordinatorEntry> entries) {
+      int[] rows = bounds.build().toArray();
+      long id = producerId;
+      return LazyList.of(
+          count,
+          i -> new CoordinatorTransaction(id, entries.subList(rows[2 * i], rows[2 * i + 1] + 1)));
     }
   }
 }

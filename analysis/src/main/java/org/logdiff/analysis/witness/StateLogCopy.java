@@ -2,21 +2,18 @@ package org.logdiff.analysis.witness;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
@@ -25,27 +22,24 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.pattern.StatePatterns;
 import org.logdiff.format.privacy.Shown;
 
 /**
  * One broker's copy of a partition of {@code __transaction_state}: its entries about the producer
- * ids that are asked for, and which offsets it has a readable record at.
+ * ids that a pass wants, and which offsets it has a readable record at.
  */
 final class StateLogCopy implements RecordVisitor {
-  /** Ranges of offsets kept: 16 MiB. A log cleaned to more pieces counts as unknown above them. */
-  private static final int RANGE_LIMIT = 1 << 20;
 
   /** Notes about one copy; more say nothing new. */
   private static final int NOTE_LIMIT = 10;
 
   private final TopicPartition partition;
   private final LogDirectory logDir;
-  private final LongPredicate isAskedFor;
-  private final Consumer<TransactionLogRecord.State> observer;
-  private final int entryLimit;
+  private final StatePass pass;
   private final List<NotExamined> notes;
-  private final OffsetRanges readable = OffsetRanges.firstOf(RANGE_LIMIT);
-  private PackedEntries.Builder entries = new PackedEntries.Builder();
+  private final OffsetRanges readable = OffsetRanges.firstOf(Integer.MAX_VALUE);
+  private final Map<Long, List<PackedEntries>> entries = new HashMap<>();
   private OptionalLong highWatermark = OptionalLong.empty();
   private LogLineage lineage = new LogLineage(LeaderEpochs.NONE, 0);
   private long logEndOffset;
@@ -54,34 +48,26 @@ final class StateLogCopy implements RecordVisitor {
   private Optional<StateCoverage.Checkpoint> checkpoint = Optional.empty();
   private int noted;
 
-  /** Up to this offset, only the last entry of each transactional id is kept. */
-  private long thinnedUpToOffset = -1;
-
   /** By each transactional id that has an entry here, the offset of its last record of any kind. */
   private final Map<String, Long> lastOffsets = new HashMap<>();
 
-  /**
-   * @param entryLimit how many entries are kept; the older ones make room, as if they were
-   *     compacted away
-   */
   StateLogCopy(
-      TopicPartition partition,
-      LogDirectory logDir,
-      LongPredicate isAskedFor,
-      Consumer<TransactionLogRecord.State> observer,
-      int entryLimit,
-      List<NotExamined> notes) {
+      TopicPartition partition, LogDirectory logDir, StatePass pass, List<NotExamined> notes) {
     this.partition = partition;
     this.logDir = logDir;
-    this.isAskedFor = isAskedFor;
-    this.observer = observer;
-    this.entryLimit = entryLimit;
+    this.pass = pass;
     this.notes = notes;
   }
 
   /** Reads the copy. What cannot be read is noted and is not among the readable offsets. */
-  void read(PartitionDirectory directory, HighWatermarks highWatermarks) {
+  void read(HighWatermarks highWatermarks) {
+    Path path = logDir.path().resolve(partition.toString());
     try {
+      PartitionDirectory directory = PartitionDirectory.list(logDir.view(), path).orElse(null);
+      if (directory == null) {
+        note(Shown.path(path), "disappeared while the log was being read");
+        return;
+      }
       Optional<OffsetCheckpoint> stored = highWatermarks.of(logDir);
       highWatermark = stored.map(all -> all.offset(partition)).orElse(OptionalLong.empty());
       FetchedReplica.in(directory).ifPresent(this::fetched);
@@ -96,7 +82,7 @@ final class StateLogCopy implements RecordVisitor {
                     nodeId.orElse(-1), epochs.latest().orElse(-1), stored.get()));
       }
     } catch (IOException e) {
-      note(Shown.path(directory.path()), "cannot be read: " + Shown.message(e));
+      note(Shown.path(path), "cannot be read: " + Shown.message(e));
     }
   }
 
@@ -125,86 +111,42 @@ final class StateLogCopy implements RecordVisitor {
 
   @Override
   public void record(SegmentCursor batch, RecordCursor record) {
-    TransactionLogRecord decoded =
-        TransactionLogRecord.decode(
-                record.array(),
-                record.keyAt(),
-                record.keyLength(),
-                record.array(),
-                record.valueAt(),
-                record.valueLength())
-            .value()
-            .orElse(null);
-    if (decoded instanceof TransactionLogRecord.State state) {
-      observer.accept(state);
+    if (pass.read(batch, record, this) || readTombstone(batch, record)) {
+      readable.add(record.offset(), record.offset());
     }
-    if (decoded instanceof TransactionLogRecord.State state && concerns(state)) {
-      if (entries.size() == entryLimit && !dropOlderEntries()) {
-        note(at(batch), "more than " + entryLimit + " entries; this one was skipped");
-        return;
-      }
-      entries.add(entry(batch, record, state));
-      lastOffsets.put(state.transactionalId(), record.offset());
-    } else if (decoded instanceof TransactionLogRecord.State state) {
-      lastOffsets.replace(state.transactionalId(), record.offset());
-    } else if (decoded instanceof TransactionLogRecord.Tombstone tombstone) {
-      lastOffsets.replace(tombstone.transactionalId(), record.offset());
-    } else {
-      note(
-          at(batch),
-          "record at offset "
-              + record.offset()
-              + (decoded == null
-                  ? " is damaged"
-                  : " was written by a newer Kafka: " + Shown.foreign(decoded.toString())));
-      return;
-    }
-    readable.add(record.offset(), record.offset());
   }
 
-  /** False if there are too many transactional ids for that to make room. */
-  private boolean dropOlderEntries() {
-    if (lastOffsets.size() > entryLimit / 4) {
-      return false;
+  /** False, with a note, for any other record. */
+  private boolean readTombstone(SegmentCursor batch, RecordCursor record) {
+    TransactionLogRecord decoded = StatePatterns.decodeWhole(record).orElse(null);
+    if (decoded instanceof TransactionLogRecord.Tombstone tombstone) {
+      noteRecordOf(tombstone.transactionalId(), record.offset(), false);
+      return true;
     }
-    if (thinnedUpToOffset < 0) {
-      notes.add(
-          new NotExamined(
-              null,
-              "the older entries of " + Shown.partition(partition),
-              "a replica has more than "
-                  + entryLimit
-                  + ", so the outcomes of older transactions may be unknown",
-              false));
-    }
-    PackedEntries all = entries.build();
-    Map<String, Long> lastEntries = new HashMap<>();
-    all.forEach(entry -> lastEntries.put(entry.transactionalId(), entry.offset()));
-    Set<Long> kept = Set.copyOf(lastEntries.values());
-    thinnedUpToOffset = all.offset(all.size() / 2);
-    entries = new PackedEntries.Builder();
-    IntStream.range(0, all.size())
-        .filter(i -> all.offset(i) > thinnedUpToOffset || kept.contains(all.offset(i)))
-        .mapToObj(all::get)
-        .forEach(entries::add);
-    return true;
+    note(
+        at(batch),
+        "record at offset "
+            + record.offset()
+            + (decoded == null
+                ? " is damaged"
+                : " was written by a newer Kafka: " + Shown.foreign(decoded.toString())));
+    return false;
   }
 
-  private boolean concerns(TransactionLogRecord.State state) {
-    return isAskedFor.test(state.producerId()) || isAskedFor.test(state.previousProducerId());
+  /** A record that is not kept still replaces the kept entries of its transactional id. */
+  void noteRecordOf(String transactionalId, long offset, boolean isKept) {
+    if (isKept || lastOffsets.containsKey(transactionalId)) {
+      lastOffsets.put(transactionalId, offset);
+    }
   }
 
-  private CoordinatorEntry entry(
-      SegmentCursor batch, RecordCursor record, TransactionLogRecord.State state) {
-    return new CoordinatorEntry(
-        partition,
-        record.offset(),
-        batch.partitionLeaderEpoch(),
-        record.timestamp(),
-        state,
-        false,
-        List.of(
-            new Sighting(logDir.path(), batch.file().path(), batch.position(), batch.length())));
+  /** Where a producer id's entries of the current segment are kept. */
+  PackedEntries entriesFor(long producerId, Path file) {
+    List<PackedEntries> segments = entries.computeIfAbsent(producerId, any -> new ArrayList<>(1));
+    if (segments.isEmpty() || !Objects.equals(segments.get(segments.size() - 1).file(), file)) {
+      segments.add(new PackedEntries(partition, logDir.path(), file, pass.patterns()));
+    }
+    return segments.get(segments.size() - 1);
   }
 
   @Override
@@ -223,8 +165,9 @@ final class StateLogCopy implements RecordVisitor {
     }
   }
 
-  PackedEntries entries() {
-    return entries.build();
+  /** By producer id. */
+  Map<Long, List<PackedEntries>> entries() {
+    return entries;
   }
 
   /** Whether every byte of the copy was understood. */
@@ -253,9 +196,7 @@ final class StateLogCopy implements RecordVisitor {
 
   /** The offsets at which a record was read, or that belong to a control batch. */
   OffsetRanges readable() {
-    return thinnedUpToOffset < 0
-        ? readable
-        : readable.without(OffsetRanges.of(List.of(new OffsetRange(0, thinnedUpToOffset))));
+    return readable;
   }
 
   LogLineage lineage() {

@@ -4,18 +4,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
@@ -23,43 +22,18 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.privacy.Shown;
 
-/**
- * All partitions of {@code __transaction_state} in some log dirs, with an index by producer id. The
- * entries stay {@link PackedEntries packed} until somebody asks for the history of a producer.
- */
+/** All partitions of {@code __transaction_state} in some log dirs. */
 final class StateTopic {
-  /** The most entries that are kept of one copy of a partition. */
-  private static final int ENTRY_LIMIT = 200_000;
-
   private final EvidenceView view;
-
-  /** A producer id has entries in only one partition, unless the log is inconsistent. */
-  private final Map<Long, List<ProducerRows>> rowsByProducer = new HashMap<>();
-
-  private final Map<Integer, StateCoverage> coverage = new HashMap<>();
-  private final Map<TopicPartition, List<long[]>> producersByPartition = new HashMap<>();
+  private final List<StatePartition> partitions;
+  private final Map<Integer, StateCoverage> coverage = new ConcurrentHashMap<>();
   private final List<NotExamined> notes = new ArrayList<>();
 
-  /** The indexes of one producer id's entries in one partition's log. */
-  private record ProducerRows(StateLog log, int[] rows) {
-    List<CoordinatorEntry> entries() {
-      return IntStream.of(rows).mapToObj(log.entries()::get).toList();
-    }
-  }
-
-  /** The result of reading one partition. */
-  private record Read(
-      StateCoverage coverage,
-      Map<Long, ProducerRows> rowsByProducer,
-      Map<TopicPartition, long[]> producersByPartition,
-      List<NotExamined> notes) {}
-
   /**
-   * Reads the topic, and keeps the entries of some producer ids.
+   * Reads the topic, for questions about some producer ids.
    *
    * @param observers by the number of a partition, who gets its states, from the thread that reads
    *     them
@@ -73,17 +47,17 @@ final class StateTopic {
       int threads) {
     this.view = view;
     Map<TopicPartition, List<LogDirectory>> holders = holders(logDirs);
-    List<TopicPartition> partitions = List.copyOf(holders.keySet());
+    List<TopicPartition> names = List.copyOf(holders.keySet());
     HighWatermarks highWatermarks = new HighWatermarks();
-    Read[] reads = new Read[partitions.size()];
+    StatePartition[] reads = new StatePartition[names.size()];
     try {
       WorkThreads.share(
           threads,
           reads.length,
           i -> {
-            TopicPartition partition = partitions.get(i);
+            TopicPartition partition = names.get(i);
             reads[i] =
-                read(
+                new StatePartition(
                     partition,
                     holders.get(partition),
                     highWatermarks,
@@ -93,21 +67,12 @@ final class StateTopic {
     } catch (IOException interrupted) {
       throw new UncheckedIOException(interrupted);
     }
-    for (int i = 0; i < reads.length; i++) {
-      add(partitions.get(i), reads[i]);
-    }
+    partitions = List.of(reads);
+    partitions.forEach(this::updateCoverage);
   }
 
-  private void add(TopicPartition partition, Read read) {
-    coverage.put(partition.partition(), read.coverage());
-    read.rowsByProducer()
-        .forEach(
-            (id, rows) -> rowsByProducer.computeIfAbsent(id, any -> new ArrayList<>(1)).add(rows));
-    read.producersByPartition()
-        .forEach(
-            (named, ids) ->
-                producersByPartition.computeIfAbsent(named, any -> new ArrayList<>()).add(ids));
-    notes.addAll(read.notes());
+  private void updateCoverage(StatePartition partition) {
+    coverage.compute(partition.number(), (number, old) -> partition.coverage());
   }
 
   /** Which log dirs hold which partition of the topic. */
@@ -138,74 +103,23 @@ final class StateTopic {
     return new NotExamined(null, Shown.path(path), "cannot be read: " + Shown.message(why), false);
   }
 
-  private static Read read(
-      TopicPartition partition,
-      List<LogDirectory> logDirs,
-      HighWatermarks highWatermarks,
-      LongPredicate isAskedFor,
-      Consumer<TransactionLogRecord.State> observer) {
-    List<NotExamined> notes = new ArrayList<>();
-    List<StateLogCopy> copies = new ArrayList<>();
-    for (LogDirectory logDir : logDirs) {
-      Path path = logDir.path().resolve(partition.toString());
-      try {
-        Optional<PartitionDirectory> directory = PartitionDirectory.list(logDir.view(), path);
-        if (directory.isPresent()) {
-          StateLogCopy copy =
-              new StateLogCopy(partition, logDir, isAskedFor, observer, ENTRY_LIMIT, notes);
-          copy.read(directory.get(), highWatermarks);
-          copies.add(copy);
-        }
-      } catch (IOException e) {
-        notes.add(cannotRead(path, e));
-      }
-    }
-    return indexed(StateLog.merge(copies), isAskedFor, notes);
-  }
-
-  private static Read indexed(StateLog log, LongPredicate isAskedFor, List<NotExamined> notes) {
-    Map<Long, IntStream.Builder> rows = new HashMap<>();
-    Map<TopicPartition, Set<Long>> named = new HashMap<>();
-    for (int row = 0; row < log.entries().size(); row++) {
-      CoordinatorEntry entry = log.entries().get(row);
-      for (Long producerId : producerIdsOf(entry)) {
-        if (isAskedFor.test(producerId)) {
-          rows.computeIfAbsent(producerId, id -> IntStream.builder()).add(row);
-          for (TopicPartition each : entry.partitions()) {
-            named.computeIfAbsent(each, any -> new HashSet<>()).add(producerId);
-          }
-        }
-      }
-    }
-    Map<Long, ProducerRows> byProducer = new HashMap<>();
-    rows.forEach((id, own) -> byProducer.put(id, new ProducerRows(log, own.build().toArray())));
-    Map<TopicPartition, long[]> packed = new HashMap<>();
-    named.forEach((each, ids) -> packed.put(each, ids.stream().mapToLong(id -> id).toArray()));
-    return new Read(log.coverage(), byProducer, packed, notes);
-  }
-
-  /** The end of a transaction that used up the epochs belongs to the previous producer id too. */
-  private static long[] producerIdsOf(CoordinatorEntry entry) {
-    long previous = entry.state().previousProducerId();
-    boolean isMovedOn =
-        previous >= 0
-            && previous != entry.producerId()
-            && entry.producerEpoch() == 0
-            && entry.speaksProtocol2()
-            && entry.status().isComplete();
-    return isMovedOn ? new long[] {entry.producerId(), previous} : new long[] {entry.producerId()};
-  }
-
-  /** Builds the history of a producer id anew; empty if no entry is left. */
+  /**
+   * Builds the history of a producer id; empty if no entry is left. A producer id has entries in
+   * only one partition, unless the log is inconsistent.
+   */
   Optional<ProducerHistory> historyOf(long producerId) {
-    return rowsByProducer.getOrDefault(producerId, List.of()).stream()
-        .map(rows -> ProducerHistory.of(producerId, rows.entries(), rows.log()))
-        .reduce(ProducerHistory::inconsistent);
+    List<ProducerHistory> found = new ArrayList<>();
+    for (StatePartition partition : partitions) {
+      if (partition.index().has(producerId)) {
+        partition.historyOf(producerId).ifPresent(found::add);
+        updateCoverage(partition);
+      }
+    }
+    return found.stream().reduce(ProducerHistory::inconsistent);
   }
 
-  /** The producer ids that have entries. */
-  Set<Long> producerIds() {
-    return rowsByProducer.keySet();
+  boolean hasProducers() {
+    return partitions.stream().anyMatch(each -> each.index().size() > 0);
   }
 
   /** By the number of each partition of the topic that a log dir has. */
@@ -215,18 +129,22 @@ final class StateTopic {
 
   /** Whether an entry has a partition among those of its transaction. */
   boolean names(TopicPartition partition) {
-    return producersByPartition.containsKey(partition);
+    return partitions.stream().anyMatch(each -> each.index().in(partition).count() > 0);
   }
 
-  /** The producer ids of those entries, in order. */
-  LongStream producerIdsIn(TopicPartition partition) {
-    return producersByPartition.getOrDefault(partition, List.of()).stream()
-        .flatMapToLong(LongStream::of)
+  /** Selects producer ids, in order, and reads their entries together. */
+  LongStream suspects(Function<ProducerIndex, LongStream> selection) {
+    partitions.forEach(each -> each.load(selection.apply(each.index())));
+    return partitions.stream()
+        .map(StatePartition::index)
+        .flatMapToLong(selection)
         .sorted()
         .distinct();
   }
 
   List<NotExamined> notes() {
-    return notes.stream().distinct().toList();
+    return Stream.concat(notes.stream(), partitions.stream().flatMap(each -> each.notes().stream()))
+        .distinct()
+        .toList();
   }
 }

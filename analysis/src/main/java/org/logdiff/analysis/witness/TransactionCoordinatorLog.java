@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness;
 
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -38,16 +39,16 @@ public final class TransactionCoordinatorLog {
 
   private final StateTopic topic;
 
-  /** The histories that were asked for so far. */
-  private final Map<Long, ProducerHistory> histories = new ConcurrentHashMap<>();
+  /** The histories that were asked for so far, as long as the heap has room for them. */
+  private final Map<Long, SoftReference<ProducerHistory>> histories = new ConcurrentHashMap<>();
 
   private TransactionCoordinatorLog(StateTopic topic) {
     this.topic = topic;
   }
 
   /**
-   * Reads what log dirs say of some producer ids; streams through their logs and keeps the entries
-   * of these only.
+   * Reads what log dirs say of some producer ids. The entries of a long log are read at the first
+   * question about their producer, so the files must stay until then.
    */
   public static TransactionCoordinatorLog read(List<Path> logDirs, LongPredicate isAskedFor) {
     return read(EvidenceView.shared(), logDirs, isAskedFor);
@@ -118,7 +119,13 @@ public final class TransactionCoordinatorLog {
 
   /** Null if no entry is left. */
   private ProducerHistory history(long producerId) {
-    return histories.computeIfAbsent(producerId, id -> topic.historyOf(id).orElse(null));
+    SoftReference<ProducerHistory> kept = histories.get(producerId);
+    ProducerHistory history = kept == null ? null : kept.get();
+    if (history == null) {
+      history = topic.historyOf(producerId).orElse(null);
+      histories.put(producerId, new SoftReference<>(history));
+    }
+    return history;
   }
 
   /** What was not read, and why. */
@@ -184,7 +191,7 @@ public final class TransactionCoordinatorLog {
 
   /** Whether nothing at all is known of the producer ids that were asked for. */
   public boolean isSilent() {
-    return topic.producerIds().isEmpty();
+    return !topic.hasProducers();
   }
 
   /** Whether an entry that is left has a partition among those of its transaction. */
@@ -195,7 +202,7 @@ public final class TransactionCoordinatorLog {
   /** The producer ids of those entries, in order. */
   @Internal
   public LongStream producerIdsIn(TopicPartition partition) {
-    return topic.producerIdsIn(partition);
+    return topic.suspects(index -> index.in(partition));
   }
 
   /** All entries about a producer id, in order; empty if none is left. */
@@ -313,18 +320,17 @@ public final class TransactionCoordinatorLog {
     ProducerHistory history = history(producerId);
     return history == null || !history.isConsistent()
         ? Optional.empty()
-        : history.entries().stream()
-            .filter(entry -> entry.isAfterEpoch(producerId, epoch))
-            .findFirst();
+        : history.epochEnds().of(epoch);
   }
 
   /** The producer ids that a transactional id has had, as far as entries are left. */
   public List<Long> producerIdsOf(String transactionalId) {
-    return topic.producerIds().stream()
+    return topic
+        .suspects(index -> index.perhapsOf(transactionalId))
         .filter(
             id ->
                 of(id).stream().anyMatch(entry -> entry.transactionalId().equals(transactionalId)))
-        .sorted()
+        .boxed()
         .toList();
   }
 }

@@ -203,7 +203,9 @@ final class Coordinator {
         producerId,
         entries,
         new StateLog(
-            entries,
+            Map.of(),
+            0,
+            0,
             readable,
             isEndKnown ? Set.of(LOG_DIR, Path.of("kafka2")) : Set.of(),
             Map.of(),

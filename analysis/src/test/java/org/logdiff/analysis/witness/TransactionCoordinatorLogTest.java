@@ -86,18 +86,19 @@ class TransactionCoordinatorLogTest {
 
   @Test
   @Tag(Effort.SLOW)
-  void aLogBeyondTheLimitStillProvesItsNewestOutcomes() {
-    Coordinator busy = new Coordinator(0).init().after(9).begin("foo-0").abort();
+  void aLongLogProvesItsOldestAndItsNewestOutcomes() {
+    Coordinator busy = new Coordinator(0).init().after(9).begin("foo-0").abort().init();
     for (int i = 0; i < 70_000; i++) {
       busy.begin("foo-0").commit();
     }
     busy.init().after(9).begin("foo-0").abort().init();
     new InternalLog().states(busy.written()).writeTo(broker(1), PARTITION);
     TransactionCoordinatorLog witness = read(1);
-    assertEquals(Optional.empty(), isCommit(witness, 0));
-    assertEquals(Optional.of(false), isCommit(witness, 1));
-    assertTrue(witness.of(ID).size() < 200_000);
-    assertEquals("the older entries of " + PARTITION, witness.notes().get(0).what());
+    assertEquals(Optional.of(false), isCommit(witness, 0));
+    assertEquals(Optional.of(true), isCommit(witness, 1));
+    assertEquals(Optional.of(false), isCommit(witness, 2));
+    assertEquals(busy.written().size(), witness.of(ID).size());
+    assertEquals(List.of(), witness.notes());
   }
 
   @Test

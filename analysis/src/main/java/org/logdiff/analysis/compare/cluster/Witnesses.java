@@ -401,8 +401,9 @@ public final class Witnesses {
           .endOfEpoch(producerId, dataEpoch)
           .or(
               () ->
-                  log.get().of(producerId).stream()
-                      .reduce((earlier, later) -> later)
+                  Optional.of(log.get().of(producerId))
+                      .filter(all -> !all.isEmpty())
+                      .map(all -> all.get(all.size() - 1))
                       .filter(
                           last ->
                               last.status().isComplete()
