@@ -67,8 +67,13 @@ public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> ent
     return entries.get(0);
   }
 
+  /** The entry of the last change of state. The repetitions of a Complete entry change nothing. */
   CoordinatorEntry last() {
-    return entries.get(entries.size() - 1);
+    int row = entries.size() - 1;
+    while (row > 0 && entries.get(row - 1).status().isComplete()) {
+      row--;
+    }
+    return entries.get(row);
   }
 
   /** How it ended: true for COMMIT, false for ABORT; empty while it is not decided. */

@@ -45,7 +45,8 @@ record ProducerHistory(
     transactions = LazyList.copyOf(transactions);
   }
 
-  static ProducerHistory of(long producerId, List<CoordinatorEntry> entries, StateLog log) {
+  static ProducerHistory of(long producerId, List<CoordinatorEntry> logged, StateLog log) {
+    List<CoordinatorEntry> entries = FailedAppends.removedFrom(logged, log.readable());
     Builder builder = new Builder(producerId);
     EpochEnds epochEnds = new EpochEnds(producerId, entries);
     for (int row = 0; row < entries.size(); row++) {
@@ -154,9 +155,9 @@ record ProducerHistory(
       if (before == TransactionStatus.ONGOING) {
         return true;
       }
-      if (before.isPrepare() && status.isPrepare()) {
-        // If the append of a decision times out, Kafka 4.4.0 writes it again, or aborts instead.
-        return true;
+      if (before.isComplete() && status == before) {
+        // TransactionMarkerChannelManager.tryAppendToLog repeats an append that has timed out.
+        return entry.producerEpoch() == current.get(current.size() - 1).producerEpoch();
       }
       if (before.isPrepare() && status.isComplete()) {
         isConsistent &= before.isCommit().equals(status.isCommit());

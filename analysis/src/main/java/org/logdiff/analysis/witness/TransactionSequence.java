@@ -111,11 +111,13 @@ final class TransactionSequence {
     Protocol protocol = protocolOf(transaction, markerEpoch);
     boolean isProtocolOfNext =
         protocol == Protocol.VERSION_2 && transaction.clientSpeaksProtocol2().isEmpty();
+    // If the entries after an Ongoing one are missing, its append may have failed.
+    boolean isRegistered =
+        transaction.prepare().isPresent()
+            || (next.equals(Time.LATEST) && last.isOngoingIn(partition));
     sequence.add(
         new LoggedTransaction(
-            transaction.entries().stream().anyMatch(each -> each.partitions().contains(partition))
-                ? Kind.REGISTERED
-                : Kind.MAY_BE_REGISTERED,
+            isRegistered ? Kind.REGISTERED : Kind.MAY_BE_REGISTERED,
             index,
             transaction.isCommit().orElse(null),
             isProtocolOfNext ? highestEpoch : Math.max(epoch, epochs.get(0)),

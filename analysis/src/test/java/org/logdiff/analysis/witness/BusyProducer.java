@@ -47,6 +47,8 @@ final class BusyProducer {
   private final int jitterMs;
   private final int mostSkewMs;
   private final int abortPercent;
+  private final int timeoutPercent;
+  private final int movePercent;
   private final List<Written> log = new ArrayList<>();
   private int leaderEpoch;
   private long skewMs;
@@ -66,6 +68,8 @@ final class BusyProducer {
     jitterMs = pick(0, 10, 40, periodMs);
     mostSkewMs = pick(0, 300, 8000, 120_000, 7_200_000);
     abortPercent = pick(0, 2, 40);
+    timeoutPercent = pick(0, 0, 1, 10);
+    movePercent = pick(0, 0, 10);
     isWhole = random.nextBoolean();
     for (int outages = 1 + random.nextInt(3); outages > 0; outages--) {
       lead();
@@ -94,6 +98,12 @@ final class BusyProducer {
   }
 
   private void transaction(boolean writes, boolean isCommit, boolean hasMarker) {
+    if (random.nextInt(100) < movePercent) {
+      long aheadMs = random.nextInt(2 * mostSkewMs + 1) - mostSkewMs;
+      coordinator.moves(aheadMs);
+      skewMs -= aheadMs;
+    }
+    failToBegin();
     coordinator.begin("foo-0");
     long startMs = coordinator.nowMs();
     long fromOffset = log.size();
@@ -102,6 +112,12 @@ final class BusyProducer {
     }
     int bump = isOfProtocol2 || (!isCommit && random.nextInt(hasMarker ? 20 : 2) == 0) ? 1 : 0;
     epoch += bump;
+    if (timesOut()) {
+      coordinator.failsTo(each -> each.decide(random.nextBoolean(), bump));
+      if (random.nextBoolean()) {
+        coordinator.add("bar-0");
+      }
+    }
     coordinator.after(periodMs + random.nextInt(jitterMs + 1)).decide(isCommit, bump);
     for (int copies = !hasMarker ? 0 : random.nextInt(40) == 0 ? 2 : 1; copies > 0; copies--) {
       append(
@@ -111,7 +127,27 @@ final class BusyProducer {
           true);
     }
     coordinator.complete(isCommit);
+    if (timesOut()) {
+      coordinator.repeatsLastEntry();
+    }
     placesByStartMs.put(startMs, new Place(fromOffset, log.size()));
+  }
+
+  private boolean timesOut() {
+    return random.nextInt(100) < timeoutPercent;
+  }
+
+  private void failToBegin() {
+    if (timesOut()) {
+      coordinator.failsTo(Coordinator::init);
+    }
+    while (timesOut()) {
+      coordinator.failsTo(each -> each.begin("foo-0"));
+    }
+    // A transaction is named by the time of its start.
+    while (placesByStartMs.containsKey(coordinator.nowMs())) {
+      coordinator.after(1);
+    }
   }
 
   private void append(
@@ -126,7 +162,7 @@ final class BusyProducer {
                 log.size(),
                 log.size(),
                 timestampMs,
-                kind.isEnd() ? 0 : -1,
+                kind.isEnd() ? coordinator.coordinatorEpoch() : -1,
                 1),
             leaderEpoch,
             isCommit,
@@ -149,6 +185,10 @@ final class BusyProducer {
         isWhole || random.nextInt(3) > 0
             ? entries.size()
             : from + 1 + random.nextInt(entries.size() - from);
+    // Only the next entry shows that an append has failed.
+    while (coordinator.hasFailed(entries.get(to - 1))) {
+      to++;
+    }
     history =
         Coordinator.history(
             ID,

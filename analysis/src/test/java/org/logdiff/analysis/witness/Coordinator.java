@@ -2,10 +2,12 @@ package org.logdiff.analysis.witness;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
@@ -22,7 +24,8 @@ final class Coordinator {
   static final long FIRST_PRODUCER_ID = 1_000;
 
   /** A state that was written. */
-  record Written(long offset, long timestampMs, TransactionLogRecord.State state) {}
+  record Written(
+      long offset, long timestampMs, TransactionLogRecord.State state, int coordinatorEpoch) {}
 
   /** A transaction as it really was. */
   record Truth(
@@ -30,8 +33,10 @@ final class Coordinator {
 
   private final List<Written> written = new ArrayList<>();
   private final List<Truth> truths = new ArrayList<>();
+  private final Set<Long> failedOffsets = new HashSet<>();
   private long nextOffset;
   private long nowMs = 1_000_000;
+  private int coordinatorEpoch;
   private int protocol;
   private int clusterVersion;
   private long producerId = FIRST_PRODUCER_ID;
@@ -77,6 +82,44 @@ final class Coordinator {
     protocol = newProtocol;
     clusterVersion = Math.max(clusterVersion, newProtocol);
     return this;
+  }
+
+  /** The append of a change times out, so its entry stays and the state is as before. */
+  Coordinator failsTo(Consumer<Coordinator> change) {
+    int oldEpoch = epoch;
+    long oldStartMs = startMs;
+    TreeSet<TopicPartition> oldPartitions = new TreeSet<>(partitions);
+    int decided = truths.size();
+    failedOffsets.add(nextOffset);
+    change.accept(this);
+    epoch = oldEpoch;
+    startMs = oldStartMs;
+    partitions = oldPartitions;
+    truths.subList(decided, truths.size()).clear();
+    return after(10_000);
+  }
+
+  boolean hasFailed(Written entry) {
+    return failedOffsets.contains(entry.offset());
+  }
+
+  /** The append of the Complete entry has timed out. */
+  Coordinator repeatsLastEntry() {
+    after(10_000);
+    written.add(
+        new Written(
+            nextOffset++, nowMs, written.get(written.size() - 1).state(), coordinatorEpoch));
+    return this;
+  }
+
+  /** Another broker takes over, whose clock differs by some milliseconds. */
+  Coordinator moves(long aheadMs) {
+    coordinatorEpoch++;
+    return after(aheadMs);
+  }
+
+  int coordinatorEpoch() {
+    return coordinatorEpoch;
   }
 
   /** A new instance of the producer, outside of a transaction. */
@@ -184,7 +227,8 @@ final class Coordinator {
                 status.isComplete() ? nowMs - MARKERS_MS : nowMs,
                 startMs,
                 (short) (status == TransactionStatus.EMPTY ? 0 : protocol),
-                List.of())));
+                List.of()),
+            coordinatorEpoch));
     return this;
   }
 
@@ -220,7 +264,7 @@ final class Coordinator {
     return new CoordinatorEntry(
         new TopicPartition(TransactionCoordinatorLog.TOPIC, 0),
         record.offset(),
-        0,
+        record.coordinatorEpoch(),
         record.timestampMs(),
         record.state(),
         true,
