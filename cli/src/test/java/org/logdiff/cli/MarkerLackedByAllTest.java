@@ -173,7 +173,7 @@ class MarkerLackedByAllTest {
     loseMarker(true, true);
     log.appendInTransaction(7, "running", "v");
     List<String> actions = actions(expect(1, cluster.compare()));
-    assertTrue(actions.contains("wait-for-transaction"), actions.toString());
+    assertTrue(actions.contains("commit-later-transaction"), actions.toString());
     assertFalse(actions.contains("commit-transaction"), actions.toString());
   }
 

@@ -248,14 +248,14 @@ class RunningClusterIT {
 
       Answer open = fetch("txns", "--open");
       assertEquals(0, open.status, open.text);
-      assertTrue(open.text.contains("in 1 of 2 partitions. Waiting helps."), open.text);
+      assertTrue(open.text.contains("in 1 of 2 partitions."), open.text);
       assertTrue(open.text.contains("Transactional id payments"), open.text);
       assertFalse(open.text.contains("producer snapshots"), open.text);
       assertTrue(bytesFetchedOf("open") > 0);
       assertEquals(0, bytesFetchedOf("ended"));
 
       Answer one = fetch("txns", "-p", "open-0");
-      assertTrue(one.text.contains("Waiting helps"), one.text);
+      assertTrue(one.text.contains("discards 1 record here"), one.text);
       Answer all = fetch("txns");
       assertEquals(0, all.status, all.text);
       assertTrue(all.text.contains("markers/s"), all.text);

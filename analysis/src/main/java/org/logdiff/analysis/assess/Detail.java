@@ -98,6 +98,10 @@ public record Detail(
     JOINS_LATER_TRANSACTION,
     /** The coordinator runs the open transaction, and is not late. */
     MAY_BE_RUNNING,
+    /** The ABORT at a timeout would hide open records that may be meant to be read. */
+    TIMEOUT_DISCARDS_RECORDS,
+    /** The open transaction is running, and the repair of a stuck one must not wait for it. */
+    IS_NOT_AWAITED,
     /** The coordinator runs the open transaction, and should have ended it by now. */
     COORDINATOR_IS_LATE,
     /** The coordinator has the open transaction, and ends it once enough replicas are in sync. */

@@ -37,7 +37,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -220,7 +219,7 @@ final class FindingActions {
       return List.of(
           Note.KEEP_COMMITTED_TRANSACTION,
           finding.detail().has(Fact.JOINS_LATER_TRANSACTION)
-              ? Note.WAIT_FOR_TRANSACTION
+              ? Note.COMMIT_LATER_TRANSACTION
               : COMMIT_TRANSACTION);
     }
     // txns gets the proof that an abort needs.
@@ -279,6 +278,7 @@ final class FindingActions {
   private static boolean isOfPartition(ActionType type) {
     return type == SAVE_COPIES
         || type == Note.HOLD_PRODUCER
+        || type == Note.SAVE_OPEN_RECORDS
         || type == Note.SIMULATE_ALL_STARTS
         || type == COMPARE_FIRST
         || type == ClusterAction.ELECT_COMPLETE_REPLICA
@@ -402,10 +402,17 @@ final class FindingActions {
   }
 
   private List<ActionType> ofOpenTransaction(Detail detail) {
-    boolean isIdle = !detail.has(Fact.JOINS_LATER_TRANSACTION) && !detail.has(Fact.MAY_BE_RUNNING);
-    return detail.has(Fact.LOST_IN_LEADER_CHANGE) && isIdle
-        ? Stream.concat(Stream.of(Note.HOLD_PRODUCER), toEnd(detail).stream()).toList()
-        : toEnd(detail);
+    List<ActionType> types = new ArrayList<>();
+    if (detail.has(Fact.TIMEOUT_DISCARDS_RECORDS)) {
+      types.add(Note.SAVE_OPEN_RECORDS);
+    }
+    if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
+      types.add(Note.HOLD_PRODUCER);
+    }
+    if (!detail.has(Fact.IS_NOT_AWAITED)) {
+      types.addAll(toEnd(detail));
+    }
+    return types;
   }
 
   /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */
@@ -431,9 +438,13 @@ final class FindingActions {
       types.add(Note.CHECK_COORDINATOR);
     } else if (detail.has(Fact.MAY_BE_RUNNING)) {
       types.add(Note.WAIT_FOR_TRANSACTION);
+    } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && detail.has(Fact.COMMITTED)) {
+      types.add(Note.COMMIT_LATER_TRANSACTION);
     } else if (detail.has(Fact.MARKER_MAY_BE_ELSEWHERE) && !assessment.isCompared()) {
       types.add(COMPARE_FIRST);
-    } else if (detail.has(Fact.JOINS_LATER_TRANSACTION)) {
+    } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && !detail.has(Fact.MAY_BE_COMMITTED)) {
+      // A producer that is stopped aborts its later transaction, and these records with it.
+
       types.add(Note.STOP_PRODUCER);
     }
     if (detail.has(Fact.MAY_BE_COMMITTED)) {

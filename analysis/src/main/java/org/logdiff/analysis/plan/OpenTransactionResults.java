@@ -2,10 +2,12 @@ package org.logdiff.analysis.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
@@ -43,21 +45,21 @@ public final class OpenTransactionResults {
   /** If any transaction is stuck, the plan has no step that waits for the running ones. */
   private static List<PartitionResult> partitions(EvidenceView view, List<BlockedPartition> all) {
     boolean isAnyStuck = all.stream().anyMatch(blocked -> blocked.worst().isStuck());
+    Predicate<Outlook> isNotAwaited =
+        outlook -> isAnyStuck && outlook.waiting() == Outlook.Waiting.HELPS;
     List<PartitionResult> partitions = new ArrayList<>();
     for (BlockedPartition blocked : all) {
       List<PartitionFacts.OpenTransaction> open =
           blocked.open().stream()
+              .filter(outlook -> !outlook.isYoung())
+              .filter(outlook -> !isNotAwaited.test(outlook) || outlook.losesRecordsAtTimeout())
               .map(
                   outlook ->
                       new PartitionFacts.OpenTransaction(
                           outlook.data().firstOffset(),
-                          outlook.detail(
-                              !blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())))
-              .filter(
-                  each ->
-                      !(isAnyStuck
-                          && each.detail().has(Fact.MAY_BE_RUNNING)
-                          && !each.detail().has(Fact.LOST_IN_LEADER_CHANGE)))
+                          outlook
+                              .detail(!blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())
+                              .with(Fact.IS_NOT_AWAITED, isNotAwaited.test(outlook))))
               .toList();
       if (!open.isEmpty()) {
         PartitionFacts facts =

@@ -41,6 +41,7 @@ public enum Provision {
   FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
   EXPORT_FROM_CLUSTER(
       ClusterAction.ABORT_TRANSACTION,
+      Note.SAVE_OPEN_RECORDS,
       Note.KEEP_COMMITTED_TRANSACTION,
       Note.FIND_OUTCOME,
       Note.CHECK_LATER_MARKER,
@@ -51,6 +52,7 @@ public enum Provision {
    */
   SAVE_REPLACED_VALUES(Note.SAVE_WRONG_OUTCOMES),
   CORRECT_COMMITTED_OFFSETS(Note.CORRECT_WRONG_OUTCOMES),
+  RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION),
   /** No coordinator is known to write the marker. */
   SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
@@ -188,6 +190,9 @@ public enum Provision {
           finding(each -> each.detail().has(Detail.Fact.REPLACED_BY_COMMIT))
               .and(partition(Provision::mayBeCompacted));
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
+      case RESTORE_JOB_BEFORE_TIMEOUT ->
+          target ->
+              target.details().anyMatch(each -> each.has(Detail.Fact.TIMEOUT_DISCARDS_RECORDS));
       case SAVE_COMMITTED_RECORDS ->
           target ->
               target.details().anyMatch(each -> !each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));

@@ -22,6 +22,7 @@ record OutlookJson(
     Long coordinatorEventMs,
     Long markerBeforeOffset,
     boolean abandoned,
+    boolean young,
     List<MissingStateJson> missingState,
     List<PendingOffsetsJson> pendingOffsets,
     List<ShortIsrJson> shortIsrs) {
@@ -56,6 +57,7 @@ record OutlookJson(
         outlook.eventMs(),
         data.markerBefore() == null ? null : data.markerBefore().offset(),
         outlook.isAbandoned(),
+        outlook.isYoung(),
         outlook.missing().stream()
             .map(each -> new MissingStateJson(Names.hyphenated(each.why()), each.partitions()))
             .toList(),

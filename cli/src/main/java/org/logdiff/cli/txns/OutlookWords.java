@@ -44,6 +44,10 @@ final class OutlookWords {
 
   /** Whether waiting helps, and why. */
   static String waiting(Outlook outlook) {
+    if (outlook.isYoung() && outlook.waiting() != Outlook.Waiting.HELPS) {
+      return "It had only just begun when this replica was read, so it needs no step. If consumers keep waiting at this offset, run logdiff txns again."
+          + pendingOffsets(outlook);
+    }
     return reason(outlook)
         + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
             ? ""
@@ -88,13 +92,20 @@ final class OutlookWords {
   private static String reason(Outlook outlook) {
     return switch (outlook.reason()) {
       case RUNNING ->
-          "Waiting helps: unless its producer ends it first, the coordinator aborts it at "
+          "Unless its producer ends it first, the coordinator aborts it at "
               + Times.readable(outlook.abortsAtMs())
               + " or up to "
               + Times.span(OutlookJudge.ABORT_INTERVAL_MS)
               + " later (its timeout is "
               + Times.span(outlook.timeoutMs())
-              + ").";
+              + "). That releases the consumers"
+              + (outlook.losesRecordsAtTimeout()
+                  ? ", and discards "
+                      + Phrases.count(outlook.data().records(), "record", "records")
+                      + " here."
+                  : ".");
+      case BEGAN_EARLIER ->
+          "Waiting can do harm: its first records may be of an earlier transaction, whose marker was lost in a change of leader.";
       case ENDING ->
           "Waiting helps: its marker was on its way when this replica was read." + outcome(outlook);
       case BELOW_MIN_ISR -> NO + shortIsrs(outlook) + ". " + afterIsr(outlook);

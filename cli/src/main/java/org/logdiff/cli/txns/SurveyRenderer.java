@@ -2,11 +2,14 @@ package org.logdiff.cli.txns;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -76,31 +79,49 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       return;
     }
     long held = report.blocked().stream().map(BlockedPartition::partition).distinct().count();
-    List<String> clauses = new ArrayList<>();
-    for (Outlook.Waiting waiting : Outlook.Waiting.values()) {
-      long count = report.blockedWhere(waiting);
-      String where = count == held ? "" : " in " + count;
-      if (count > 0) {
-        clauses.add(
-            switch (waiting) {
-                  case DOES_NOT_HELP -> "waiting does not help";
-                  case OVERDUE -> "a transaction is overdue";
-                  case UNKNOWN -> "it is not known whether waiting helps";
-                  case HELPS -> "waiting helps";
-                }
-                + where);
-      }
-    }
     page.heading(
         0,
         !lost.isEmpty() || report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
         lost
-            + "Open transactions%s hold back the last stable offset in %d of %s. %s."
-                .formatted(
-                    of,
-                    held,
-                    examined + heldOn(report),
-                    Phrases.capital(String.join("; ", clauses))));
+            + "Open transactions%s hold back the last stable offset in %d of %s.%s"
+                .formatted(of, held, examined + heldOn(report), outlook(report, held)));
+  }
+
+  /** Sentences, each after a space. */
+  private static String outlook(SurveyReport report, long held) {
+    Map<String, Outlook.Waiting> worst = new HashMap<>();
+    Map<Map.Entry<String, Long>, Outlook> byProducer = new HashMap<>();
+    for (BlockedPartition blocked : report.blocked()) {
+      for (Outlook each : blocked.open()) {
+        if (!each.isYoung()) {
+          worst.merge(
+              blocked.partition(), each.waiting(), BinaryOperator.minBy(Comparator.naturalOrder()));
+          byProducer.putIfAbsent(Map.entry(blocked.partition(), each.data().producerId()), each);
+        }
+      }
+    }
+    if (worst.isEmpty()) {
+      return " All had only just begun, and need no step.";
+    }
+    String timeouts = Timeouts.headline(byProducer.values());
+    List<String> clauses = new ArrayList<>();
+    for (Outlook.Waiting waiting : Outlook.Waiting.values()) {
+      int count = Collections.frequency(worst.values(), waiting);
+      if (count > 0 && (waiting != Outlook.Waiting.HELPS || timeouts.isEmpty())) {
+        clauses.add(inWords(waiting) + (count == held ? "" : " in " + count));
+      }
+    }
+    return (clauses.isEmpty() ? "" : " " + Phrases.capital(String.join("; ", clauses)) + ".")
+        + timeouts;
+  }
+
+  private static String inWords(Outlook.Waiting waiting) {
+    return switch (waiting) {
+      case DOES_NOT_HELP -> "waiting does not help";
+      case OVERDUE -> "a transaction is overdue";
+      case UNKNOWN -> "it is not known whether waiting helps";
+      case HELPS -> "waiting helps";
+    };
   }
 
   /** The blocked brokers, if they are the same in all blocked partitions. */

@@ -96,7 +96,8 @@ public final class TransactionsRenderer {
             + (open == 0
                 ? "no transaction is open."
                 : Phrases.count(open, "transaction is open.", "transactions are open."))
-            + consequence(report));
+            + consequence(report)
+            + Timeouts.headline(report.fates().open()));
   }
 
   private static String consequence(TransactionsReport report) {

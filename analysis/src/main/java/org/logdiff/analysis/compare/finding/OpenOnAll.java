@@ -100,7 +100,10 @@ public record OpenOnAll(
     if (!outlook.lostOnAll().isEmpty()) {
       return Optional.empty();
     }
-    if (!outlook.isStuck() && !isLong(outlook) && !seemsLong(outlook, longest)) {
+    if (!outlook.isStuck()
+        && outlook.reason() != Outlook.Reason.BEGAN_EARLIER
+        && !isLong(outlook)
+        && !seemsLong(outlook, longest)) {
       if (answer.lacksCompletedMarker()
           && !holders.stream()
               .map(context.replicas()::get)
@@ -389,8 +392,17 @@ public record OpenOnAll(
               "read_committed consumers wait; its coordinator "
                   + (timeout.isEmpty()
                       ? "is ending it"
-                      : "aborts it at " + timeout + " unless it ends before"),
+                      : "aborts it at "
+                          + timeout
+                          + " unless it ends before, and that discards its records"),
               "its coordinator has not completed it");
+      case BEGAN_EARLIER ->
+          new Prospect(
+              "its first records may be of an earlier transaction that lost its marker, and "
+                  + (timeout.isEmpty()
+                      ? "the next marker decides them too"
+                      : "the abort at " + timeout + " would discard them too"),
+              "the data was open at a change of leader, and seems to begin before the coordinator's current transaction");
       case TOO_OLD ->
           new Prospect(
               "read_committed consumers are stuck, and waiting is unlikely to help",

@@ -98,10 +98,9 @@ record NoteWords(Subject subject) {
               .build();
       case KEEP_COMMITTED_TRANSACTION -> new TransactionWords(subject).keepCommitted();
       case RESTORE_ISR -> new TransactionWords(subject).restoreIsr();
-      case WAIT_FOR_TRANSACTION ->
-          note(
-              "Wait for the transactions that may still be running in " + partitions + " to end",
-              "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.");
+      case SAVE_OPEN_RECORDS -> new WaitingWords(subject).save();
+      case WAIT_FOR_TRANSACTION -> new WaitingWords(subject).await();
+      case COMMIT_LATER_TRANSACTION -> new WaitingWords(subject).commitLater();
       case GIVE_OTHER_REPLICAS -> new UnseenWords(subject).give();
       case FIND_OTHER_REPLICAS -> new UnseenWords(subject).find();
       case APPEND_RECORD ->

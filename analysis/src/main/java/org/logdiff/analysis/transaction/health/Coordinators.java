@@ -245,6 +245,17 @@ public final class Coordinators {
                     && event.at().offset() < beforeOffset);
   }
 
+  /**
+   * The latest time in the internal topics; -1 without the metadata log, which alone is never idle.
+   */
+  long newestMs(TransactionCoordinatorLog log) {
+    return partitions().isEmpty()
+        ? -1
+        : log.coverage().values().stream()
+            .mapToLong(StateCoverage::asOfMs)
+            .reduce(metadata().lastRecordMs(), Math::max);
+  }
+
   private boolean isOffline(int number) {
     PartitionHistory history = partitions().get(number);
     return history != null && history.last().leader() < 0;

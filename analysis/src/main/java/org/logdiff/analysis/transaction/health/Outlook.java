@@ -27,6 +27,7 @@ import org.logdiff.analysis.transaction.leaderless.LostOnAll;
  * @param lostOnAll the transactions among the open data whose markers no replica has
  * @param completedMs for data that waits for the ISR, when the coordinator completed an earlier
  *     transaction to which the data can belong; otherwise null
+ * @param isYoung whether it was only seconds old when the replica was copied, and shows no fault
  */
 public record Outlook(
     OpenData data,
@@ -44,7 +45,8 @@ public record Outlook(
     boolean isMarkerPending,
     List<ShortIsr> shortIsrs,
     List<LostOnAll> lostOnAll,
-    Long completedMs) {
+    Long completedMs,
+    boolean isYoung) {
 
   /** The worst first. */
   public enum Waiting {
@@ -71,6 +73,7 @@ public record Outlook(
     BELOW_MIN_ISR(Waiting.DOES_NOT_HELP),
     COORDINATOR_LATE(Waiting.OVERDUE),
     TOO_OLD(Waiting.OVERDUE),
+    BEGAN_EARLIER(Waiting.UNKNOWN),
     MIN_ISR_UNKNOWN(Waiting.UNKNOWN),
     COORDINATOR_OFFLINE(Waiting.UNKNOWN),
     COORDINATOR_CHANGED(Waiting.UNKNOWN),
@@ -108,6 +111,17 @@ public record Outlook(
    */
   public boolean waitsForIsr() {
     return reason == Reason.BELOW_MIN_ISR || reason == Reason.MIN_ISR_UNKNOWN;
+  }
+
+  /** Whether a timeout is ahead, whose ABORT would hide records that may be meant to be read. */
+  public boolean losesRecordsAtTimeout() {
+    return abortsAtMs != null
+        && data.records() > 0
+        && switch (reason) {
+          case RUNNING, BEGAN_EARLIER -> true;
+          case MARKER_LOST_ON_ALL_REPLICAS, ENDED_AFTER_COPY -> !Boolean.FALSE.equals(isCommitted);
+          default -> false;
+        };
   }
 
   /** How long it is known to have been open; null if that is unknown. */
@@ -166,7 +180,8 @@ public record Outlook(
         isMarkerPending && other == reason,
         other == reason ? shortIsrs : List.of(),
         other == reason ? lostOnAll : List.of(),
-        other == reason ? completedMs : null);
+        other == reason ? completedMs : null,
+        isYoung && other == reason);
   }
 
   /**
@@ -182,6 +197,7 @@ public record Outlook(
             .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
             .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
+            .with(Fact.TIMEOUT_DISCARDS_RECORDS, losesRecordsAtTimeout())
             .withShortIsrs(shortIsrs);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
     return switch (reason) {
@@ -203,12 +219,9 @@ public record Outlook(
               .with(Fact.OPEN_ON_ALL_REPLICAS, !doReplicasDiffer)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer)
               .with(Fact.MAY_BE_COMMITTED, isCommitted == null)
-              // A producer that is stopped aborts its later transaction, and these records with it.
-              .with(
-                  Boolean.FALSE.equals(isCommitted)
-                      ? Fact.JOINS_LATER_TRANSACTION
-                      : Fact.MAY_BE_RUNNING,
-                  abortsAtMs != null);
+              .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null);
+      case BEGAN_EARLIER ->
+          known.with(Fact.MAY_BE_COMMITTED, true).with(Fact.JOINS_LATER_TRANSACTION, true);
       case MAY_BE_COMMITTED ->
           known
               .with(Fact.MAY_BE_COMMITTED, true)

@@ -21,7 +21,7 @@ import org.logdiff.format.internal.TransactionStatus;
 /**
  * Decides whether an open transaction will end, by the lettered rows of
  * docs/reference/transactions.md, and whether it may be aborted. Every command asks this class, and
- * no record's timestamp counts here.
+ * no record's timestamp proves anything here.
  *
  * <p>Only a marker ends a transaction in a partition. A broker never expires a producer that has
  * one open ({@code ProducerStateManager.isProducerExpired}, Kafka 4.4.0).
@@ -60,6 +60,15 @@ public final class OutlookJudge {
           Reason.MIN_ISR_UNKNOWN,
           Reason.COORDINATOR_LATE,
           Reason.COORDINATOR_OFFLINE);
+
+  /** Any copy of a healthy, busy cluster has these. */
+  private static final Set<Reason> USUAL =
+      EnumSet.of(
+          Reason.RUNNING,
+          Reason.ENDING,
+          Reason.ENDED_AFTER_COPY,
+          Reason.ENTRY_OLDER,
+          Reason.NO_ENTRY);
 
   private final Evidence evidence;
   private final OpenData data;
@@ -146,6 +155,15 @@ public final class OutlookJudge {
     if (!lost.isEmpty()) { // z
       return outlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, end, lost);
     }
+    if (reason.waiting() == Outlook.Waiting.HELPS && listsPartition()) {
+      if (suspected.stream()
+          .anyMatch(each -> each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT)) { // aa
+        return outlook(Reason.BEGAN_EARLIER, end, List.of());
+      }
+      if (suspected.stream().anyMatch(each -> each.completedMs() != null)) { // g
+        return outlook(Reason.ENDED_AFTER_COPY, end, List.of());
+      }
+    }
     boolean isInDoubt =
         OVER.contains(reason)
             && suspected.stream()
@@ -200,7 +218,7 @@ public final class OutlookJudge {
    * or the leader has changed since. Either the replica is out of the ISR, or the marker is lost.
    */
   public boolean lacksCompletedMarker(int nodeId, long logEndOffset) {
-    if (!listsPartition() && suspected.stream().anyMatch(each -> each.completedMs() != null)) {
+    if (suspected.stream().anyMatch(each -> each.completedMs() != null)) {
       return true;
     }
     return !isRunning()
@@ -539,7 +557,9 @@ public final class OutlookJudge {
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();
     boolean isOfEnd =
-        !listsPartition() && owners.isMarkerLikelyDue() && reason != Reason.ENTRY_OLDER;
+        (!listsPartition() || reason == Reason.ENDED_AFTER_COPY)
+            && owners.isMarkerLikelyDue()
+            && reason != Reason.ENTRY_OLDER;
     return new Outlook(
         data,
         reason,
@@ -561,7 +581,23 @@ public final class OutlookJudge {
         isEnding() && COORDINATED.contains(reason),
         shortIsrs(reason),
         lost,
-        reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null);
+        reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null,
+        isYoung(reason));
+  }
+
+  private boolean isYoung(Reason reason) {
+    return USUAL.contains(reason)
+        && suspected.isEmpty()
+        && shortIsrs(reason).isEmpty()
+        && data.records() > 0
+        && data.stableOffset() == data.firstOffset()
+        && !data.has(Sign.COMPACTED_AFTER)
+        && missing.stream().noneMatch(each -> each.why() == MissingState.Why.OFFLINE)
+        && YoungTransactions.include(
+            data,
+            evidence.age(),
+            reason == Reason.RUNNING ? entry.startMs() : -1,
+            evidence.coordinators().newestMs(log));
   }
 
   /** Without the coordinator's log, a partition that refuses markers is still a likely cause. */

@@ -48,10 +48,7 @@ public record LostOnAll(
     MAY_STILL_COME,
     /** The producer has more open data of the same epoch, which may be of the same transaction. */
     MAY_HAVE_GONE_ON,
-    /**
-     * The same, but a transaction that fits the earlier data was completed while the partition had
-     * no leader.
-     */
+    /** The same, but the earlier data fits a transaction that ended in a change of leader. */
     MAY_HAVE_JOINED_NEXT,
     /** The entries are gone that would distinguish the loss from an older client's late data. */
     MAY_BE_LATE_DATA,
@@ -196,7 +193,7 @@ public record LostOnAll(
               partition,
               producerId,
               offsets,
-              "a transaction ended while the partition had no leader (KAFKA-20734), and the producer has written more since. Consumers wait for the next marker. That marker, also the ABORT at a timeout, can give the earlier records the wrong outcome. Export those offsets now with "
+              "a transaction ended while the partition may have had no leader (KAFKA-20734), and the producer has gone on since. Consumers wait for the next marker. That marker, also the ABORT at a timeout, can give the earlier records the wrong outcome. Export those offsets now with "
                   + exportOptions()
                   + ", and run logdiff again after that marker"));
     }

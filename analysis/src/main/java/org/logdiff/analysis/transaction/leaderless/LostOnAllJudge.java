@@ -145,7 +145,7 @@ public record LostOnAllJudge(
         List<Stretch> own = stretches.subList(first, last + 1);
         Match match = Match.ofAll(matches.subList(first, last + 1));
         if (interrupted != null && (own.contains(interrupted) || !match.mayLastToEnd())) {
-          found.add(new UnmarkedData(this, data, own, interrupted, match));
+          found.add(new UnmarkedData(this, data, own, interrupted, match, matches.get(first)));
         }
         first = last + 1;
       }

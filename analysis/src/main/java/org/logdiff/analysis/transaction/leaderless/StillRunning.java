@@ -1,7 +1,11 @@
 package org.logdiff.analysis.transaction.leaderless;
 
+import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
+import org.logdiff.analysis.witness.CoordinatorEntry;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.analysis.witness.alignment.Match;
 
 /** The transaction has survived the change of leader, and its marker is not due yet. */
@@ -32,8 +36,36 @@ final class StillRunning implements OtherCause {
   private static boolean mayBeginWithSkippedTransaction(UnmarkedData suspect) {
     return suspect.data().isOpen()
         && !suspect.hasEnded()
-        && suspect.match().owners().stream()
-            .filter(owner -> owner.hasEntries() && owner.times().isComplete())
-            .anyMatch(suspect::isSkippedBeforeLaterData);
+        && (suspect.completeOwners().anyMatch(suspect::isSkippedBeforeLaterData)
+            || beginsBeforeCurrentTransaction(suspect));
+  }
+
+  /** Without the metadata log, only a leader epoch without batches suggests an outage. */
+  private static boolean beginsBeforeCurrentTransaction(UnmarkedData suspect) {
+    LeaderHistory history = suspect.history();
+    Optional<CoordinatorEntry> current =
+        suspect
+            .evidence()
+            .log()
+            .presentEntryOf(suspect.data().producerId())
+            .filter(entry -> entry.partitions().contains(suspect.evidence().partition()));
+    List<LeaderHistory.Outage> outages = suspect.outagesAfterAnyStretch();
+    if (current.isEmpty()
+        || suspect.match().isByEpoch()
+        || suspect.stretches().stream().noneMatch(history::mayLoseMarkerAfter)
+        || !(history.maySkipMarkers()
+            || outages.stream().anyMatch(LeaderHistory.Outage::isUnclean))) {
+      return false;
+    }
+    if (suspect.ofFirstStretch().isComplete()) {
+      return true;
+    }
+    // Where the order leaves both open, the times add the doubt.
+    long beforeStartMs = current.get().startMs() - ClockSkew.ASSUMED_MS;
+    return (suspect.match().mayBeRemoved() || suspect.completeOwners().findAny().isPresent())
+        && (outages.isEmpty()
+                ? suspect.stretches().get(0).lastTimestampMs()
+                : outages.get(0).fromMs())
+            < beforeStartMs;
   }
 }

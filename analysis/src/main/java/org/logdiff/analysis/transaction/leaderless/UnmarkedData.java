@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
@@ -23,7 +24,8 @@ record UnmarkedData(
     InterruptedData data,
     List<Stretch> stretches,
     Stretch interrupted,
-    Match match) {
+    Match match,
+    Match ofFirstStretch) {
 
   Stretch last() {
     return stretches.get(stretches.size() - 1);
@@ -37,6 +39,10 @@ record UnmarkedData(
     return history().outagesAfter(interrupted);
   }
 
+  List<Outage> outagesAfterAnyStretch() {
+    return stretches.stream().flatMap(each -> history().outagesAfter(each).stream()).toList();
+  }
+
   boolean endsEpoch() {
     return data.endsEpochWith(last());
   }
@@ -44,6 +50,11 @@ record UnmarkedData(
   /** Whether the producer's later batches show that the transaction had ended before them. */
   boolean hasEnded() {
     return endsEpoch() || (match.isLogged() && !match.mayLastToEnd());
+  }
+
+  Stream<LoggedTransaction> completeOwners() {
+    return match.owners().stream()
+        .filter(owner -> owner.hasEntries() && owner.times().isComplete());
   }
 
   boolean followsUncleanElection() {
@@ -121,8 +132,7 @@ record UnmarkedData(
     if (data.isOpen() || !history().maySkipMarkers()) {
       return false;
     }
-    List<Outage> outages =
-        stretches.stream().flatMap(each -> history().outagesAfter(each).stream()).toList();
+    List<Outage> outages = outagesAfterAnyStretch();
     return match.owners().stream()
         .filter(
             owner ->

@@ -33,6 +33,7 @@ public record BlockedPartition(
   static final Comparator<BlockedPartition> WORST_FIRST =
       Comparator.comparing(
               (BlockedPartition each) -> !(each.worst().isStuck() && each.mayBeOnLeader()))
+          .thenComparing(each -> each.worst().isYoung())
           .thenComparing(each -> each.worst().waiting())
           .thenComparing(each -> !each.mayBeOnLeader())
           .thenComparing(
@@ -57,7 +58,8 @@ public record BlockedPartition(
 
   /** The oldest of the transactions with the worst outlook. */
   public Outlook worst() {
-    return Collections.min(open, Comparator.comparing(Outlook::waiting));
+    return Collections.min(
+        open, Comparator.comparing(Outlook::isYoung).thenComparing(Outlook::waiting));
   }
 
   /** False only if the leader's replica was read, and does not have the transaction open. */

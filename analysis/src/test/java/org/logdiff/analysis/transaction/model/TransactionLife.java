@@ -40,6 +40,7 @@ import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.health.Outlook.Waiting;
+import org.logdiff.analysis.transaction.health.YoungTransactions;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.model.ModelLog.Batch;
 import org.logdiff.analysis.transaction.model.ModelLog.Kind;
@@ -67,6 +68,8 @@ public final class TransactionLife {
     WRONG_LACKS_MARKER,
     WRONG_OUTCOME,
     WRONG_AGE,
+    WRONG_YOUNG,
+    WRONG_UNSAVED_RECORDS,
     WRONG_NOT_LISTED,
     WRONG_NO_WAY_OUT,
     WRONG_STILL_HANGING,
@@ -122,6 +125,7 @@ public final class TransactionLife {
   private final Set<Batch> endedByPlan = new HashSet<>();
   private final List<Runnable> atEnd = new ArrayList<>();
   private int fetches;
+  private long copiesBeganAt;
 
   /**
    * A replica as logdiff got it.
@@ -254,6 +258,7 @@ public final class TransactionLife {
 
   /** The brokers are copied at one moment, or one after the other, or directory by directory. */
   private Set<Abort> askCopies() throws IOException {
+    copiesBeganAt = cluster.now;
     ModelFiles files = new ModelFiles(cluster, work.resolve("copies"));
     Map<String, Seen> seen = new HashMap<>();
     List<Integer> given = new ArrayList<>(ModelCluster.BROKERS);
@@ -563,7 +568,21 @@ public final class TransactionLife {
         Count.WRONG_NO_WAY_OUT,
         hangs
             && waiting != Waiting.HELPS
-            && typesFor(plan, log).stream().allMatch(Note.WAIT_FOR_TRANSACTION::equals));
+            && !outlook.isYoung()
+            && typesFor(plan, log).stream()
+                .allMatch(Set.of(Note.WAIT_FOR_TRANSACTION, Note.SAVE_OPEN_RECORDS)::contains));
+    count(
+        Count.WRONG_YOUNG,
+        outlook.isYoung()
+            && hangs
+            && (isOfCluster ? replica.at() : copiesBeganAt) - first.at()
+                > YoungTransactions.MOST_AGE_MS + CLOCKS_APART_MS);
+    count(
+        Count.WRONG_UNSAVED_RECORDS,
+        outlook.reason() == Reason.RUNNING
+            && !outlook.isYoung()
+            && outlook.data().records() > 0
+            && !typesFor(plan, log).contains(Note.SAVE_OPEN_RECORDS));
   }
 
   /** With min.insync.replicas=1, only a partition without a leader refuses a marker. */

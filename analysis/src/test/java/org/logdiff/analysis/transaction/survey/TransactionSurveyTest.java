@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -56,7 +57,8 @@ import org.logdiff.format.disk.EvidenceView;
 class TransactionSurveyTest {
   private static final double HOUR = 3600;
   private static final double LONG_AGO = -400 * 24 * HOUR;
-  private static final List<ActionType> WAIT = List.of(Note.WAIT_FOR_TRANSACTION);
+  private static final List<ActionType> WAIT =
+      List.of(Note.SAVE_OPEN_RECORDS, Note.WAIT_FOR_TRANSACTION);
   private static final List<ActionType> ASK = List.of(Note.ASK_COORDINATOR);
   private static final List<ActionType> COMPARE_AND_ABORT =
       List.of(ClusterAction.COMPARE_FIRST, ClusterAction.ABORT_TRANSACTION);
@@ -226,6 +228,51 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void aTransactionThatHasJustBegunNeedsNoStepWhicheverLogWasCopiedFirst() throws IOException {
+    for (int protocol : List.of(0, 2)) {
+      Map<Reason, WrittenBroker> brokers =
+          Map.of(
+              Reason.RUNNING,
+              begun(protocol),
+              Reason.ENDED_AFTER_COPY,
+              begun(2).decided(true, 1, 12),
+              Reason.ENTRY_OLDER,
+              new WrittenBroker().protocol(protocol).entry(EMPTY, 0, 0).data(0, 11));
+      for (var each : brokers.entrySet()) {
+        WrittenBroker broker = each.getValue();
+        assertFalse(survey(broker).blocked().get(0).worst().isYoung(), "the copy has no time");
+        broker.isr("foo", new WrittenBroker.Isr(3, 2));
+        assertOutlook(each.getKey(), List.of(), broker.metadataEnds(14));
+        assertFalse(survey(broker.metadataEnds(50)).blocked().get(0).worst().isYoung());
+      }
+    }
+  }
+
+  @Test
+  void recordsFromBeforeTheCurrentTransactionAreSavedAndNotAwaited() throws IOException {
+    WrittenBroker whole = begun(0).decided(true, 0, 20);
+    WrittenBroker compacted = new WrittenBroker().compactedEntries(4).data(0, 11);
+    for (WrittenBroker broker : List.of(whole, compacted)) {
+      broker.outage().entry(ONGOING, 0, 30).data(0, 31);
+      List<ActionType> steps = List.of(Note.SAVE_OPEN_RECORDS, Note.FIND_OUTCOME);
+      assertOutlook(Reason.BEGAN_EARLIER, steps, broker, broker);
+      assertEquals(steps, steps(Comparison.resultOf(compare(broker)).plan()));
+    }
+    assertOutlook(Reason.RUNNING, WAIT, begun(0).outage().data(0, 31));
+  }
+
+  @Test
+  void aSkippedCommitBeforeARunningTransactionIsNotLeftToTheTimeout() throws IOException {
+    WrittenBroker broker = begun(2).decided(true, 1, 20).outage().entry(ONGOING, 1, 30).data(1, 31);
+    assertOutlook(
+        Reason.MARKER_LOST_ON_ALL_REPLICAS,
+        List.of(
+            Note.SAVE_OPEN_RECORDS, Note.KEEP_COMMITTED_TRANSACTION, Note.COMMIT_LATER_TRANSACTION),
+        broker,
+        broker);
+  }
+
+  @Test
   void aLongTimeoutIsNoReasonToAbort() throws IOException {
     WrittenBroker broker =
         new WrittenBroker().timeout(3_600_000).entry(ONGOING, 0, 10).data(0, 11).goesOn(HOUR / 2);
@@ -238,7 +285,8 @@ class TransactionSurveyTest {
     List<ActionType> check = List.of(Note.CHECK_COORDINATOR);
     assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));
     assertEquals(check, steps(Comparison.resultOf(compare(begun(2).goesOn(HOUR))).plan()));
-    assertOutlook(Reason.ENDING, WAIT, begun(2).entry(PREPARE_COMMIT, 1, 12));
+    assertOutlook(
+        Reason.ENDING, List.of(Note.WAIT_FOR_TRANSACTION), begun(2).entry(PREPARE_COMMIT, 1, 12));
     assertOutlook(
         Reason.COORDINATOR_LATE,
         List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.CHECK_COORDINATOR),
@@ -265,7 +313,7 @@ class TransactionSurveyTest {
                   .isr(topic, new Isr(size, minIsr));
           Outlook outlook =
               assertOutlook(
-                  reason, reason == Reason.RUNNING ? WAIT : List.of(Note.RESTORE_ISR), broker);
+                  reason, reason == Reason.RUNNING ? List.of() : List.of(Note.RESTORE_ISR), broker);
           assertFalse(outlook.isAbandoned());
           assertEquals(
               reason == Reason.RUNNING
@@ -305,9 +353,9 @@ class TransactionSurveyTest {
 
     // The Prepare entry is replicated, so the markers are on their way.
     WrittenBroker sending = committed.get().running().isr("__transaction_state", new Isr(2, 3));
-    assertOutlook(Reason.ENDING, WAIT, sending, sending);
+    assertOutlook(Reason.ENDING, List.of(), sending, sending);
     // The brokers of a stopped cluster have left the ISRs one after the other.
-    assertOutlook(Reason.ENDING, WAIT, committed.get().isr("foo", new Isr(1, 2)));
+    assertOutlook(Reason.ENDING, List.of(), committed.get().isr("foo", new Isr(1, 2)));
   }
 
   @Test
@@ -637,7 +685,9 @@ class TransactionSurveyTest {
     BlockedPartition blocked = report.blocked().get(0);
     assertEquals(0, blocked.lastStableOffset());
     assertEquals(OTHER, blocked.worst().data().producerId());
-    assertEquals(ASK, steps(OpenTransactionResults.of(EvidenceView.shared(), report).plan()));
+    assertEquals(
+        List.of(Note.SAVE_OPEN_RECORDS, Note.ASK_COORDINATOR),
+        steps(OpenTransactionResults.of(EvidenceView.shared(), report).plan()));
   }
 
   private List<AbortCause.Kind> causes(WrittenBroker broker) throws IOException {

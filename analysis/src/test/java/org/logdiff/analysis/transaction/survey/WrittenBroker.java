@@ -173,6 +173,13 @@ final class WrittenBroker {
     return this;
   }
 
+  /** A time without a leader takes a leader epoch of its own. */
+  WrittenBroker outage() {
+    leaderEpochs = "0\n2\n0 0\n2 " + nextOffset + "\n";
+    leaderEpoch = 2;
+    return this;
+  }
+
   WrittenBroker newLeader() {
     leaderEpochs = "0\n2\n0 0\n1 " + nextOffset + "\n";
     leaderEpoch = 1;

@@ -499,7 +499,11 @@ public final class PlanScript {
     // The last comparison accepts a replaced marker, so the operator must have checked it.
     String function =
         action.type() instanceof Note
-                && !List.of(Note.CHECK_LATER_MARKER, Note.HOLD_PRODUCER, Note.SAVE_WRONG_OUTCOMES)
+                && !List.of(
+                        Note.CHECK_LATER_MARKER,
+                        Note.HOLD_PRODUCER,
+                        Note.SAVE_OPEN_RECORDS,
+                        Note.SAVE_WRONG_OUTCOMES)
                     .contains(action.type())
             ? "remark"
             : "by_hand_while_paused";

@@ -1,0 +1,46 @@
+package org.logdiff.analysis.plan.words;
+
+import org.logdiff.analysis.plan.Provision;
+
+/** The words for open records that a coordinator will end, with an ABORT if the time runs out. */
+record WaitingWords(Subject subject) {
+  Advice save() {
+    return new AdviceBuilder(
+            "Save the open records of "
+                + subject.partitions()
+                + " now, because the abort at the timeout discards them")
+        .say(
+            "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect then write them again, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
+            new TransactionWords(subject).exports())
+        .build();
+  }
+
+  Advice await() {
+    boolean hasTimeout = subject.has(Provision.RESTORE_JOB_BEFORE_TIMEOUT);
+    return new AdviceBuilder(
+            (hasTimeout
+                    ? "If the producer is a stopped job that commits on a restore, as Flink does, restore it before the timeout. "
+                    : "")
+                + "Wait for the transactions that may still be running in "
+                + subject.partitions()
+                + " to end")
+        .sayIf(
+            hasTimeout,
+            "Restore the job from its latest checkpoint, because a start without that checkpoint aborts the transaction. If the timeout comes first, have the application's team send those saved records again that the job does not repeat.")
+        .say(
+            "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.")
+        .build();
+  }
+
+  Advice commitLater() {
+    return new AdviceBuilder(
+            "Have the producer commit its later transaction in "
+                + subject.partitions()
+                + " before the timeout; if it cannot, have the saved records sent again")
+        .say(
+            "One marker will end both transactions. A COMMIT releases the old records, and an ABORT hides them although they were committed. Do not restart the producer, because that aborts its transaction. Write no marker by hand, because it would decide the later records too.")
+        .say(
+            "Run logdiff again after that marker. If it was an ABORT, the report names the hidden records.")
+        .build();
+  }
+}
