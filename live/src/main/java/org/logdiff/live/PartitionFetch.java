@@ -123,6 +123,7 @@ final class PartitionFetch {
       if (copies.size() > 1 || attempt > 1) {
         onEach(List.copyOf(copies.keySet()), node -> copies.get(node).readToEnd());
       }
+      readLeaderLast();
       exists = describe();
       for (int node : List.copyOf(copies.keySet())) {
         if (!exists
@@ -147,6 +148,16 @@ final class PartitionFetch {
           }
         });
     return Optional.of(result());
+  }
+
+  /** A follower that was read later may have adopted a log start that the leader has just moved. */
+  private void readLeaderLast() throws IOException {
+    ReplicaFetch leader = copies.get(partition.leader());
+    if (leader != null
+        && copies.values().stream()
+            .anyMatch(each -> each.logStartOffset() > leader.logStartOffset())) {
+      onEach(List.of(partition.leader()), node -> leader.readToEnd());
+    }
   }
 
   private void discard(int node) throws IOException {

@@ -149,6 +149,11 @@ final class ReplicaFetch {
     return isCut;
   }
 
+  /** As of the latest response. */
+  long logStartOffset() {
+    return logStartOffset;
+  }
+
   /** The offset after the last batch that has been copied. */
   long endOffset() {
     return nextOffset;

@@ -202,6 +202,10 @@ public record Detail(
     FIRST_WAS_USED_LAST,
     /** The log dirs that were given for one broker name different node ids or cluster ids. */
     LOG_DIRS_OF_SEVERAL_NODES,
+    /** Kafka has not deleted the first segments, so perhaps only the copy lacks them. */
+    FIRST_FILES_MAY_BE_UNCOPIED,
+    /** The topic is only compacted. */
+    REFUSES_DELETE_RECORDS,
     /** The cleaner waits for an open transaction. */
     CLEANER_WAITS_FOR_TRANSACTION,
     /** The cleaner has met a damaged batch. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis.assess;
 import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 
 /** Whether the evidence proves a finding. Every format states a finding with this certainty. */
 public enum FindingCertainty {
@@ -17,7 +18,9 @@ public enum FindingCertainty {
     if (finding.replica() == null) {
       return finding.readings().size() > 1 ? UNDECIDED : PROVEN;
     }
-    return ReplicaStates.isOnlyProbable(finding) || finding.mayBeOfIncompleteCopy()
+    return ReplicaStates.isOnlyProbable(finding)
+            || finding.mayBeOfIncompleteCopy()
+            || finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
         ? PROBABLE
         : PROVEN;
   }

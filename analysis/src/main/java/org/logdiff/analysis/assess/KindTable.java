@@ -134,6 +134,15 @@ public record KindTable(
               LifeEvent.UNKNOWN,
               Consequence.RECORDS_ARE_MISSING,
               FollowUp.NONE);
+      case MISSING_BEGINNING, POSSIBLY_MISSING_BEGINNING ->
+          new KindTable(
+              kind == FindingKind.MISSING_BEGINNING ? Verdict.INCONSISTENT : Verdict.UNDETERMINED,
+              KindMeaning.LOST_RECORDS,
+              Lack.RECORDS,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.ELECTION_DELETES_BEGINNING,
+              FollowUp.NONE);
       case CONFLICTING_RECORD ->
           new KindTable(
               Verdict.INCONSISTENT,
@@ -529,6 +538,11 @@ public record KindTable(
           true;
       default -> false;
     };
+  }
+
+  /** Whether the finding's replica starts above another one, and nothing explains that. */
+  public static boolean lacksBeginning(Finding finding) {
+    return of(finding).consequence() == Consequence.ELECTION_DELETES_BEGINNING;
   }
 
   /** Whether the replica lacks a record that it can no longer get by fetching from the leader. */

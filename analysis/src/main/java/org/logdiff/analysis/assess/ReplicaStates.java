@@ -164,7 +164,8 @@ public final class ReplicaStates {
     ReplicaState state =
         switch (meaning) {
           case MISSED, GONE_BEFORE_CATCH_UP, LOST_RECORDS, BROKEN_FILES ->
-              isInDoubt && isOnlyProbable(finding)
+              (isInDoubt && isOnlyProbable(finding))
+                      || finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
                   ? ReplicaState.PROBABLY_WRONG
                   : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;

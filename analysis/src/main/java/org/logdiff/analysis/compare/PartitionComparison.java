@@ -21,6 +21,7 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.LostTransactions;
+import org.logdiff.analysis.compare.finding.MissingBeginnings;
 import org.logdiff.analysis.compare.finding.ObservationCheck;
 import org.logdiff.analysis.compare.finding.OpenQuestion;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
@@ -83,22 +84,18 @@ public final class PartitionComparison implements AutoCloseable {
   public PartitionDraft run(List<String> refutation) throws IOException {
     PartitionDraft draft = judge(refutation);
     draft.addFindings(new UnevenCompaction(evidence, draft.findings()).findings(request, walk));
-    if (draft.findings().isEmpty()
-        && evidence.details().isEmpty()
-        && !evidence.suspects().differsBelowStableOffset()
-        && !isAnyHeldBack()) {
+    MissingBeginnings beginnings = new MissingBeginnings(evidence.context(), draft.notExamined());
+    if (!beginnings.dependOnKeys() && !needsKeys(draft)) {
       scan.releaseNotes();
-      return draft; // a healthy partition is not read again
-    }
-    if (request.listing().options().isFirstRead()
-        && draft.findings().stream().anyMatch(Trust::isShakenBy)) {
-      scan.releaseNotes();
+      beginnings.addTo(draft);
       return draft;
     }
     if (!awaitsAnswer(draft)) {
       scan.releaseHistories();
     }
-    DifferingKeys keys = KeyDifferences.of(request, walk, evidence, scan, draft.findings());
+    DifferingKeys keys =
+        KeyDifferences.of(
+            request, walk, evidence, scan, draft.findings(), beginnings.dueFromOffsets());
     scan.releaseNotes();
     if (!awaitsAnswer(draft)) {
       scan.releaseKeys();
@@ -107,9 +104,22 @@ public final class PartitionComparison implements AutoCloseable {
         new LostTransactions(evidence.context(), scan.coordinator())
             .addedTo(draft.findings(), request, walk));
     draft.setDifferingKeys(keys);
+    beginnings.addTo(draft);
     tryAnswers(draft);
     scan.releaseKeys();
     return draft;
+  }
+
+  /** A healthy partition is not read again, and neither is one that will be fetched anew. */
+  private boolean needsKeys(PartitionDraft draft) {
+    boolean isHealthy =
+        draft.findings().isEmpty()
+            && evidence.details().isEmpty()
+            && !evidence.suspects().differsBelowStableOffset()
+            && !isAnyHeldBack();
+    return !isHealthy
+        && !(request.listing().options().isFirstRead()
+            && draft.findings().stream().anyMatch(Trust::isShakenBy));
   }
 
   /** Whether a replica has a lower last stable offset than another that ends no later. */

@@ -39,6 +39,7 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   public Optional<Finding> wrongRecords(boolean isCompacted) {
     return findings()
         .filter(finding -> finding.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+        .filter(finding -> !KindTable.lacksBeginning(finding))
         .filter(
             finding ->
                 (isCompacted && KindTable.of(finding).isLoss())

@@ -78,6 +78,15 @@ public enum ClusterAction implements ActionType {
       START_SIMULATED,
       SOURCE_LEADS,
       NOT_IN_ISR_OR_ELR),
+  /** Instead of a rebuild, all replicas give up the records that a short one lacks. */
+  FINISH_PURGE(
+      Phase.REBUILD,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      COPIES_SAVED,
+      REPLICAS_AS_LISTED,
+      ALL_REPLICAS_IN_ISR,
+      Precondition.RECORDS_NOT_NEEDED),
   /** With the files that it has. It truncates what the leader lacks. */
   START_BROKER(Phase.START, Effect.DESTROYS, START_SIMULATED),
   /** In a dynamic quorum, a node with a new directory id takes the place of its former self. */

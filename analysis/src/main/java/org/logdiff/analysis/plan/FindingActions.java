@@ -280,6 +280,9 @@ final class FindingActions {
         || type == Note.HOLD_PRODUCER
         || type == Note.SAVE_OPEN_RECORDS
         || type == Note.SIMULATE_ALL_STARTS
+        || type == Note.AVOID_ELECTIONS
+        || type == Note.CONFIRM_LOG_STARTS
+        || type == Note.EXPORT_BEGINNING
         || type == COMPARE_FIRST
         || type == ClusterAction.ELECT_COMPLETE_REPLICA
         || type == ABORT_TRANSACTION
@@ -377,6 +380,9 @@ final class FindingActions {
       case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
       case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
       case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
+      case MISSING_BEGINNING -> List.of(Note.AVOID_ELECTIONS, Note.EXPORT_BEGINNING);
+      case POSSIBLY_MISSING_BEGINNING ->
+          List.of(Note.AVOID_ELECTIONS, Note.CONFIRM_LOG_STARTS, Note.EXPORT_BEGINNING);
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
       // After a mere kill of all brokers, nothing is lost.
       case LAST_KNOWN_LEADER_ELECTED -> List.of();

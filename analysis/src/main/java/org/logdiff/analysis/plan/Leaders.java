@@ -121,6 +121,7 @@ public record Leaders(Assessment assessment) {
             : lacking.stream().anyMatch(each -> placement.isLeader(each.broker()));
 
     return leadsWrongly
+        || new ShortReplicas(assessment).precedeCompleteOne()
         || mayCopyUnseen()
         || able.stream().anyMatch(replica -> placement.isPreferredLeader(replica.broker()));
   }

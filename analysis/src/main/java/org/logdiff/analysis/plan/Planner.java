@@ -301,6 +301,11 @@ public final class Planner {
               target.assessment().mayBeWritten()
                   && target.preconditions().contains(Precondition.SOURCE_HAS_DECIDED_KEYS));
     }
+    addAs(
+        ways,
+        byReassignment,
+        ClusterAction.FINISH_PURGE,
+        target -> new ShortReplicas(target.assessment()).mayFinishPurge());
     addAs(ways, byReassignment, FileAction.SALVAGE, Planner::mayBeTheOnlyReplica);
     return new Plan.Step(
         ways.get(0) == byReassignment

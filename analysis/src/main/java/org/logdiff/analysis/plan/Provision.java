@@ -38,7 +38,12 @@ import org.logdiff.analysis.report.Impact;
  * lists the actions that can have it, and {@link #rule} decides for which partitions they do.
  */
 public enum Provision {
-  FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
+  FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE, Note.EXPORT_BEGINNING),
+  OFFER_PURGE(Note.EXPORT_BEGINNING),
+  /** Brokers refuse DeleteRecords for a topic that is only compacted. */
+  PURGE_BY_ELECTION(ClusterAction.FINISH_PURGE),
+  BEGINNING_IS_UNCONFIRMED(
+      REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK, ClusterAction.FINISH_PURGE),
   EXPORT_FROM_CLUSTER(
       ClusterAction.ABORT_TRANSACTION,
       Note.SAVE_OPEN_RECORDS,
@@ -75,6 +80,8 @@ public enum Provision {
   ORDER_AVOIDS_WRONG_LEADER(START_IN_ORDER),
   ORDER_ALLOWS_WRONG_LEADER(START_IN_ORDER),
   FOLLOWS_LIKELIEST_CAUSE(MOVE_LEADERSHIP),
+  /** The leader stays, and the step only keeps the next election from choosing a short replica. */
+  ONLY_DEMOTES_SHORT_REPLICAS(MOVE_LEADERSHIP),
   WRONG_REPLICA_LEADS_FIRST(MOVE_LEADERSHIP),
 
   /** All wrong replicas stay stopped, so the start of the other brokers elects the next leader. */
@@ -186,6 +193,11 @@ public enum Provision {
                       target.details().anyMatch(each -> each.has(Detail.Fact.FROM_RUNNING_BROKER)))
               .and(target -> target.replicaOrFirst().broker().nodeId() != null)
               .and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
+      case OFFER_PURGE ->
+          partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
+      case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
+      case BEGINNING_IS_UNCONFIRMED ->
+          finding(each -> each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING);
       case SAVE_REPLACED_VALUES ->
           finding(each -> each.detail().has(Detail.Fact.REPLACED_BY_COMMIT))
               .and(partition(Provision::mayBeCompacted));
@@ -237,6 +249,11 @@ public enum Provision {
       }
       case FOLLOWS_LIKELIEST_CAUSE ->
           all(action.phase().isUrgent()).and(partition(each -> each.correct().isEmpty()));
+      case ONLY_DEMOTES_SHORT_REPLICAS ->
+          target ->
+              target.findings().stream().allMatch(KindTable::lacksBeginning)
+                  && target.leaders().next().stream()
+                      .anyMatch(next -> target.assessment().placement().isLeader(next.broker()));
       case RESTS_ON_OWNERS_ANSWER ->
           target ->
               target.preconditions().contains(Precondition.ASKED_KEYS_DELETED)

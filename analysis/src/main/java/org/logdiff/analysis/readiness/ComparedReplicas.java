@@ -217,7 +217,10 @@ record ComparedReplicas(
                 partition.findings().stream()
                     .filter(
                         finding ->
-                            finding.kind() != FindingKind.MISSING_SEGMENT
+                            (finding.kind() != FindingKind.MISSING_SEGMENT
+                                    && !finding
+                                        .detail()
+                                        .has(Detail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
                                 || !settled.contains(finding.replica()))
                     .toList(),
                 partition.notExamined().stream()

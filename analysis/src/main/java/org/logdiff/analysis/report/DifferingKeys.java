@@ -12,7 +12,7 @@ import org.logdiff.format.Internal;
  * the beginning ends with another value of the key, or with none, depending on the replica that it
  * reads. The list follows from the replicas' contents, and not from the findings. A record that a
  * lagging replica has yet to fetch is no disagreement, and neither is one below a replica's log
- * start offset.
+ * start offset, unless a finding says that the replica lacks the beginning of the log.
  *
  * @param listed by the lowest offset of their values
  * @param notListed how many more there are than the limit on keys allows

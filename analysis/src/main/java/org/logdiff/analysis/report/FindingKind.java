@@ -87,7 +87,9 @@ public enum FindingKind {
   MARKER_LOST_ON_ALL_REPLICAS("marker-lost-on-all-replicas", Severity.ERROR),
   HARMLESS_MARKER_LOSS("harmless-marker-loss", Severity.INFO),
   START_SKIPS_MARKER("start-skips-marker", Severity.WARNING),
-  RECORDS_LOST_IN_ELECTION("records-lost-in-election", Severity.ERROR);
+  RECORDS_LOST_IN_ELECTION("records-lost-in-election", Severity.ERROR),
+  MISSING_BEGINNING("missing-beginning", Severity.ERROR),
+  POSSIBLY_MISSING_BEGINNING("possibly-missing-beginning", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

@@ -43,6 +43,9 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
               FindingKind.LOST_END_MARKER,
               "If %s leads, consumers can get a transaction with the wrong outcome, or get stuck."),
           Map.entry(FindingKind.LOST_TOMBSTONE, "If %s leads, consumers see deleted keys again."),
+          Map.entry(
+              FindingKind.MISSING_BEGINNING,
+              "If %s leads, all replicas delete the records that it lacks."),
           Map.entry(FindingKind.UNEXPLAINED_LOSS, "If %s leads, consumers miss records."),
           Map.entry(
               FindingKind.MARKER_GONE_BEFORE_CATCH_UP,

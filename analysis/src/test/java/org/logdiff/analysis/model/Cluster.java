@@ -42,6 +42,7 @@ final class Cluster {
   private long nowMs = START_MS;
   private long clocksAheadMs;
   private String policy = "compact";
+  private long retentionMs = Long.MAX_VALUE;
 
   /** Base offset by node id. */
   private final Map<Integer, Long> lostSegments = new TreeMap<>();
@@ -169,6 +170,11 @@ final class Cluster {
     } else if (event instanceof Event.SetDeleteRetention set) {
       config = config.withDeleteRetentionMs(set.ms());
       controller.configure("delete.retention.ms", Long.toString(set.ms()), nowMs);
+    } else if (event instanceof Event.SetRetention set) {
+      retentionMs = set.ms();
+      controller.configure("retention.ms", Long.toString(retentionMs), nowMs);
+    } else if (event instanceof Event.CheckRetention check) {
+      checkRetention(online(check.replica()));
     } else if (event instanceof Event.UsePropertiesFiles) {
       return; // only the cluster's metadata lacks something
     } else if (event instanceof Event.DeleteRecords delete) {
@@ -632,6 +638,23 @@ final class Cluster {
     isOldDeleted = true;
     long start = replica.firstSegmentFrom(beforeOffset);
     (replica == leader ? inSync() : List.of(replica)).forEach(each -> each.advanceLogStart(start));
+  }
+
+  /** If even the active segment has expired, the broker rolls a new one first. */
+  private void checkRetention(ModelReplica replica) {
+    if (!deletesOld()) {
+      return;
+    }
+    long start =
+        replica.segments().stream()
+            .filter(segment -> nowMs - segment.largestTimestampMs() <= retentionMs)
+            .mapToLong(segment -> segment.baseOffset)
+            .findFirst()
+            .orElse(replica.logEndOffset());
+    if (start == replica.logEndOffset()) {
+      replica.roll();
+    }
+    deleteOld(replica, start);
   }
 
   private void reassign(ModelReplica replica, int newNodeId) {

@@ -236,6 +236,22 @@ public sealed interface Event {
     }
   }
 
+  /** The topic's retention.ms is set. */
+  record SetRetention(long ms) implements Event {
+    @Override
+    public String text() {
+      return "keep " + ms;
+    }
+  }
+
+  /** One broker deletes the segments that the topic's settings let go now. */
+  record CheckRetention(int replica) implements Event {
+    @Override
+    public String text() {
+      return "sweep " + replica;
+    }
+  }
+
   /** The topic's cleanup.policy is set: no cleaner goes where it is but {@code delete}. */
   record SetPolicy(String policy) implements Event {
     @Override

@@ -60,6 +60,8 @@ import java.util.stream.Collectors;
  *   <tr><td>{@code policy delete}</td><td>cleanup.policy; without {@code compact} no cleaner
  *       goes</td></tr>
  *   <tr><td>{@code retention 500}</td><td>delete.retention.ms is set for the topic</td></tr>
+ *   <tr><td>{@code keep 500}</td><td>retention.ms is set for the topic</td></tr>
+ *   <tr><td>{@code sweep 2}</td><td>replica 2 checks its retention</td></tr>
  *   <tr><td>{@code old 2 5}</td><td>replica 2 deletes its segments below offset 5, for they are too
  *       old; if it leads, all do</td></tr>
  *   <tr><td>{@code lacks 2 1}</td><td>the copy of replica 2 that is examined lacks its second

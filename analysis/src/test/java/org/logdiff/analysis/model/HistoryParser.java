@@ -68,6 +68,8 @@ final class HistoryParser {
         copy(rest.subList(0, below), source -> replica -> new Event.CopyPart(replica, source, end));
       }
       case "retention" -> events.add(new Event.SetDeleteRetention(only(rest)));
+      case "keep" -> events.add(new Event.SetRetention(only(rest)));
+      case "sweep" -> events.add(new Event.CheckRetention(only(rest)));
       case "policy" -> {
         check(rest.size() == 1, "which policy?");
         events.add(new Event.SetPolicy(rest.get(0)));

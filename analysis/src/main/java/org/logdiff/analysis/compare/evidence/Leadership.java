@@ -136,7 +136,7 @@ public final class Leadership {
   }
 
   /** The time of the metadata log's last record. There must be such a log. */
-  long lastRecordMs() {
+  public long lastRecordMs() {
     return metadata.lastRecordMs();
   }
 
@@ -316,6 +316,14 @@ public final class Leadership {
   /** Whether the last state that is known has a replica in the ISR. */
   public boolean isInSync(Replica replica) {
     return isr.isPresent() && replica.nodeId().filter(isr.get()::contains).isPresent();
+  }
+
+  /** The node id of the leader, or of the last one if there is none now; -1 if unknown. */
+  public int lastLeader() {
+    return events.stream()
+        .mapToInt(PartitionEvent::leader)
+        .filter(node -> node >= 0)
+        .reduce(-1, (earlier, later) -> later);
   }
 
   /** With eligible leader replicas, the ISR of a partition without a leader is empty. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -55,7 +56,8 @@ public final class OnlyCopyFindings {
     Leadership leadership = context.cluster().leadership();
     return leadership.events().isEmpty()
         ? leadership.isOutOfSync(replica) || replica.logEndOffset() <= highestStart()
-        : !leadership.isInSync(replica);
+        : !leadership.isInSync(replica)
+            && !replica.nodeId().equals(Optional.of(leadership.lastLeader()));
   }
 
   /** A topic that was compacted from its creation on has lost nothing by retention. */

@@ -156,6 +156,10 @@ public final class PartitionDraft implements Cloneable {
     }
   }
 
+  void removeNotes(List<NotExamined> replaced) {
+    notExamined = notExamined.stream().filter(note -> !replaced.contains(note)).toList();
+  }
+
   public void addNotes(List<NotExamined> further) {
     notExamined = Stream.concat(notExamined.stream(), further.stream()).toList();
   }

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact.Leadership;
 import org.logdiff.analysis.report.LifeEvent;
@@ -70,6 +71,9 @@ final class PastLeadership {
     }
     if (KindMeaning.of(finding).isOfReplicaBehind()) {
       return Leadership.HAS_NOT_LED; // it has not been in the ISR since
+    }
+    if (KindTable.lacksBeginning(finding)) {
+      return Leadership.HAS_NOT_LED; // or the other replicas would have adopted its log start
     }
     if (!isKnown) {
       return Leadership.MAY_HAVE_LED;

@@ -22,6 +22,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -84,6 +85,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     for (ReplicaSummary replica : draft.replicas()) {
       draft.findings().stream()
           .filter(finding -> replica.name().equals(finding.replica()))
+          .filter(finding -> !KindTable.lacksBeginning(finding))
           .flatMap(finding -> WrongRecords.of(finding, replica, events).stream())
           .forEach(
               records ->
@@ -171,9 +173,11 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 .map(ahead::finding)
                 .stream()
                 .toList());
+    List<Finding> beginnings = draft.findings().stream().filter(KindTable::lacksBeginning).toList();
     if (wrong.isEmpty()
         && lost.isEmpty()
         && wrongOnAll().isEmpty()
+        && beginnings.isEmpty()
         && draft.replicas().stream().allMatch(replica -> holdingUp(replica).isEmpty())) {
       return;
     }
@@ -197,6 +201,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 List.of(group.aheadOfLog)));
       }
       passedOnAll(group).ifPresent(all::add);
+      beginnings.forEach(each -> unreadBeginning(group, each).ifPresent(all::add));
       for (ReplicaSummary replica : draft.replicas()) {
         addPassages(group, replica.name(), all);
         heldUp(group, replica).ifPresent(all::add);
@@ -206,6 +211,28 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     all.replaceAll(standing -> standing.with(exhibits.readAll(standing.exhibits())));
     draft.addFindings(lost);
     draft.setReaders(all);
+  }
+
+  private static Optional<GroupStanding> unreadBeginning(Group group, Finding finding) {
+    OffsetRange lacked = finding.candidateOffsets().get(0);
+    if (group.isDeleted || group.last.offset() > lacked.last()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        standing(
+            group,
+            Standing.NOT_YET,
+            finding.replica(),
+            CitedFindings.of(List.of(finding)),
+            "committed %s; it never gets %s if %s becomes the leader"
+                .formatted(
+                    Passage.at(group.last),
+                    Offsets.named(
+                        new OffsetRange(
+                            Math.max(lacked.first(), group.last.offset()), lacked.last())),
+                    finding.replica()),
+            null,
+            List.of(group.last)));
   }
 
   /** The findings about records that every replica serves with a later marker's outcome. */

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.config.ConfigKey;
@@ -228,7 +229,10 @@ public final class PartitionRiskAssessment {
         !records.isEmpty()
                 || !AffectedTransaction.among(news, AffectedTransaction::hasRecordsAtRisk).isEmpty()
                 || ofReplicas.stream()
-                    .anyMatch(finding -> finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL)
+                    .anyMatch(
+                        finding ->
+                            finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL
+                                && finding.kind() != FindingKind.POSSIBLY_MISSING_BEGINNING)
             ? PartitionRisk.Answer.AT_RISK
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
     List<Finding> errors =
@@ -237,7 +241,8 @@ public final class PartitionRiskAssessment {
                 f ->
                     f.severity() == Severity.ERROR
                         && KindMeaning.of(f) != KindMeaning.GONE_BEFORE_CATCH_UP
-                        && !isLostAtStart(f))
+                        && !isLostAtStart(f)
+                        && !KindTable.lacksBeginning(f))
             .toList();
     return new PartitionRisk(
         draft.partition(),
@@ -280,6 +285,7 @@ public final class PartitionRiskAssessment {
                               .anyMatch(range -> range.contains(record.offset())));
       if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
           || isLostAtStart(finding)
+          || (KindTable.lacksBeginning(finding) && !options.known().contains(finding.fingerprint()))
           || (KindMeaning.of(finding) == KindMeaning.AT_RISK && !isListed)) {
         findings.add(finding);
       }

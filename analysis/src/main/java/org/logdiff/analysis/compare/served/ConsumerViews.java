@@ -33,10 +33,15 @@ final class ConsumerViews implements RecordViews {
   private final long[] starts;
   private final long[] ends;
 
+  /** By replica: the offset from which its log start excuses no absence. */
+  private final long[] dueFrom;
+
   /** By view: the offset from which the replica has yet to fetch what the others have. */
   private final long[] lagsFrom;
 
-  ConsumerViews(List<Replica> opened, List<ReplicaRange> ranges, EventsByProducer events) {
+  ConsumerViews(
+      List<Replica> opened, List<ReplicaRange> ranges, EventsByProducer events, long[] dueFrom) {
+    this.dueFrom = dueFrom;
     isOfLogs = false;
     replicas = opened.size();
     transactions = new ServedTransactions[replicas];
@@ -60,6 +65,7 @@ final class ConsumerViews implements RecordViews {
     replicas = consumers.replicas;
     transactions = consumers.transactions;
     starts = consumers.starts;
+    dueFrom = starts;
     ends = consumers.ends;
     lagsFrom = new long[2 * replicas];
     Arrays.setAll(lagsFrom, view -> consumers.lagsFrom[replicas + view % replicas]);
@@ -134,6 +140,10 @@ final class ConsumerViews implements RecordViews {
     return (isStable ? 1 << replica : 0) | 1 << replicas + replica;
   }
 
+  boolean isAnyBeginningMissing() {
+    return !Arrays.equals(dueFrom, starts);
+  }
+
   boolean hasOpenTransaction() {
     return Arrays.stream(transactions).anyMatch(each -> !each.openTransactions().isEmpty());
   }
@@ -200,7 +210,7 @@ final class ConsumerViews implements RecordViews {
 
   /** Whether neither the log start nor lag explains that a view lacks an offset. */
   private boolean isDue(int view, long offset) {
-    return starts[view % replicas] <= offset && offset < lagsFrom[view];
+    return dueFrom[view % replicas] <= offset && offset < lagsFrom[view];
   }
 
   /**
@@ -241,7 +251,7 @@ final class ConsumerViews implements RecordViews {
       long own = states[first + r];
       if (own != last
           && (isValue(own) || isValue(last))
-          && (countsLag || isDue(replicas + r, offset(last)))) {
+          && (countsLag || (starts[r] <= offset(last) && isDue(replicas + r, offset(last))))) {
         return true;
       }
     }

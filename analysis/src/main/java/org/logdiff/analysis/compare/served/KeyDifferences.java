@@ -32,6 +32,8 @@ public final class KeyDifferences {
   private KeyDifferences() {}
 
   /**
+   * @param dueFromOffsets by replica: its log start, or a lower offset if nothing explains that
+   *     start
    * @throws IOException if the disk fails or a file shrinks while it is read
    */
   public static DifferingKeys of(
@@ -39,11 +41,12 @@ public final class KeyDifferences {
       ParallelWalk walk,
       PartitionEvidence evidence,
       EvidenceScan scan,
-      List<Finding> findings)
+      List<Finding> findings,
+      long[] dueFromOffsets)
       throws IOException {
     List<ReplicaRange> ranges = evidence.context().ranges();
     ConsumerViews views =
-        new ConsumerViews(request.replicas(), ranges, evidence.survey().byProducer);
+        new ConsumerViews(request.replicas(), ranges, evidence.survey().byProducer, dueFromOffsets);
     List<Bytes> atRisk =
         FurtherKeys.keys(findings.stream().filter(KeyDifferences::mayBeOfLag).toList());
     try (KeyIndex index = new KeyIndex(PagePool.unlimited(), atRisk.size())) {

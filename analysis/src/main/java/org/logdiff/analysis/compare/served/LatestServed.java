@@ -41,6 +41,10 @@ final class LatestServed {
    * @param visitor is called by several threads
    */
   void forEach(KeySieve sieve, KeyTable.Visitor visitor) throws IOException {
+    if (views.isAnyBeginningMissing()) {
+      fromLogs(visitor); // the sieve compares only the offsets that the logs share
+      return;
+    }
     Optional<Suspects> suspects = sieve.suspectsIfNoOtherKeyDiffers();
     if (suspects.isPresent() && !views.hasOpenTransaction()) {
       fromSuspects(suspects.get(), visitor);

@@ -106,6 +106,7 @@ record ClusterWords(Subject subject) {
               .build();
       case REBUILD_BY_REASSIGNMENT -> new RebuildWords(subject).byReassignment();
       case REBUILD_ON_DISK -> new RebuildWords(subject).onDisk();
+      case FINISH_PURGE -> new BeginningWords(subject).finishPurge();
       case START_BROKER -> start();
       case REPLACE_VOTER -> new NodeWords(subject).replaceVoter();
       case WRITE_TOMBSTONES ->

@@ -185,6 +185,9 @@ record NoteWords(Subject subject) {
           note(
               "If the records without a key in " + partitions + " matter, export them",
               "The cleaner removes them with its next pass. logdiff export reads them.");
+      case AVOID_ELECTIONS -> new BeginningWords(subject).avoidElections();
+      case CONFIRM_LOG_STARTS -> new BeginningWords(subject).confirm();
+      case EXPORT_BEGINNING -> new BeginningWords(subject).export();
       case EXPORT_UNCOMPACTED_RECORDS ->
           new AdviceBuilder(
                   "Save the records of "

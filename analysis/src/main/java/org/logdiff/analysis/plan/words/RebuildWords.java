@@ -94,6 +94,18 @@ record RebuildWords(Subject subject) {
                       : ", so that a correct replica leads ")
               + subject.partitionsByName();
     }
+    if (started.isEmpty()
+        && subject.targets(Provision.ONLY_DEMOTES_SHORT_REPLICAS).size()
+            == subject.targets().size()) {
+      title =
+          "Put "
+              + (hasSameWrong ? Words.and(wrong) : "the short replicas")
+              + " last in the assignment of "
+              + subject.partitionsByName()
+              + (isToOne
+                  ? ", and keep " + next.get(0).name() + " as the leader"
+                  : ", and keep the leaders");
+    }
     AdviceBuilder advice =
         new AdviceBuilder(title)
             .say(present())
@@ -514,7 +526,7 @@ record RebuildWords(Subject subject) {
     return reassign(subject.targets(), file, replicas, then);
   }
 
-  private static List<Command> reassign(
+  static List<Command> reassign(
       List<Target> targets,
       String file,
       Function<Target, List<Integer>> replicas,

@@ -240,6 +240,11 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
     if (has(Provision.RESTS_ON_STATEMENT)) {
       return " (only if your statement is true)";
     }
+    if (has(Provision.BEGINNING_IS_UNCONFIRMED)) {
+      return " (only if the missing beginning"
+          + one("", " of " + partitions(Provision.BEGINNING_IS_UNCONFIRMED))
+          + " is confirmed)";
+    }
     return assumedRetentions().isEmpty()
         ? ""
         : " (assuming " + Words.and(assumedRetentions()) + ")";

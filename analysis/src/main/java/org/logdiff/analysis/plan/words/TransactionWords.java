@@ -290,9 +290,12 @@ record TransactionWords(Subject subject) {
 
   /** Whoever has compared a running cluster may have no access to a log dir, as in a pod. */
   private static Command exportFromCluster(Target target) {
-    String partition = "-p " + Shell.word(target.partition());
     // Another replica may have ended the transaction, and compacted its records away.
-    int nodeId = target.replicaOrFirst().broker().nodeId();
+    return exportFromCluster(target, target.replicaOrFirst().broker().nodeId());
+  }
+
+  static Command exportFromCluster(Target target, int nodeId) {
+    String partition = "-p " + Shell.word(target.partition());
     return Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
         .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
         .and(

@@ -44,7 +44,8 @@ public final class KeysFromLogs {
         new ConsumerViews(
             partition.replicas(),
             partition.ranges(),
-            new EventsByProducer((EventTable) partition.events(), memory));
+            new EventsByProducer((EventTable) partition.events(), memory),
+            partition.ranges().stream().mapToLong(range -> range.start()).toArray());
     Map<KeyHash, List<Long>> keys = new HashMap<>();
     new LatestServed(request, partition.walk(), views)
         .fromLogs(

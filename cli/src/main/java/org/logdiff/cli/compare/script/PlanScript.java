@@ -502,6 +502,7 @@ public final class PlanScript {
                 && !List.of(
                         Note.CHECK_LATER_MARKER,
                         Note.HOLD_PRODUCER,
+                        Note.CONFIRM_LOG_STARTS,
                         Note.SAVE_OPEN_RECORDS,
                         Note.SAVE_WRONG_OUTCOMES)
                     .contains(action.type())

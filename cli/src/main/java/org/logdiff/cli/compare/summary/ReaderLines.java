@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Words;
@@ -63,15 +65,44 @@ public final class ReaderLines {
         (group, standing) -> groups.computeIfAbsent(standing, any -> new ArrayList<>()).add(group));
     groups.remove(GroupStanding.Standing.SPARED);
     groups.remove(GroupStanding.Standing.NOT_YET);
-    if (groups.isEmpty()) {
+    Optional<String> unread = unreadBeginnings(partitions);
+    if (groups.isEmpty() && unread.isEmpty()) {
       return isKnown && room == Room.AMPLE
           ? Optional.of("No group's committed offset shows that it read wrong data.")
           : Optional.empty();
     }
-    return groups.entrySet().stream()
-        .limit(room.isTight() ? 1 : groups.size())
-        .map(each -> sentence(each.getKey(), each.getValue(), partitions))
+    return Stream.concat(
+            groups.entrySet().stream()
+                .limit(room.isTight() ? 1 : groups.size())
+                .map(each -> sentence(each.getKey(), each.getValue(), partitions)),
+            unread.stream())
         .reduce((one, other) -> one + " " + other);
+  }
+
+  private static Optional<String> unreadBeginnings(List<PartitionReport> partitions) {
+    List<String> groups =
+        partitions.stream()
+            .filter(each -> each.background().readers() != null)
+            .flatMap(
+                each ->
+                    each.findings().stream()
+                        .filter(KindTable::lacksBeginning)
+                        .flatMap(
+                            finding ->
+                                each.background().readers().stream()
+                                    .filter(
+                                        reader ->
+                                            reader.fingerprints().contains(finding.fingerprint()))))
+            .map(GroupStanding::group)
+            .distinct()
+            .sorted()
+            .toList();
+    return groups.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            (groups.size() == 1 ? "Group %s has" : "Groups %s have")
+                    .formatted(Words.some(groups, GROUPS_IN_SHORT))
+                + " yet to read records that a short replica lacks.");
   }
 
   private static String sentence(

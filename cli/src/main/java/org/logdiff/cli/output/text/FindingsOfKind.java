@@ -117,6 +117,11 @@ final class FindingsOfKind implements Cause {
               "Records are missing on "
                   + Words.and(replicas.isEmpty() ? List.of("a replica") : replicas)
                   + ".";
+          case ELECTION_DELETES_BEGINNING ->
+              "Electing "
+                  + who
+                  + (first.severity() == Severity.ERROR ? " would" : " may")
+                  + " delete records on all replicas.";
           case STRAYS_HOLD_RECORDS -> "Stray directories hold records that may exist nowhere else.";
           case RECORDS_ARE_UNACCOUNTED -> "Some records are not accounted for.";
           case FILES_DISAGREE -> "Some files contradict each other.";

@@ -1,0 +1,289 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.compare.evidence.Leadership;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.finding.RetentionOfStart.Purge;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.MetadataLogEnd;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.Batches;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * Looks for an explanation of each log that begins above another one. The rows are those of "Log
+ * starts" in docs/internals/semantics.md.
+ */
+final class LogStarts {
+  private final PartitionContext context;
+  private final List<NotExamined> notes;
+  private final Leadership leadership;
+  private final Placement placement;
+  private final Optional<Replica> leader;
+
+  /** How far the evidence rules out that a healthy cluster has left the difference. */
+  enum Proof {
+    PROVEN,
+    /** There is a sign of a fault, but the assumptions may well be false. */
+    OPEN,
+    /** There is no such sign, and the retention is not known. */
+    NONE
+  }
+
+  /**
+   * Offsets that only compaction can still explain.
+   *
+   * @param firstKeptOffset of the first batch that the present retention keeps
+   * @param atMs the time for which retention is judged
+   */
+  record Gap(
+      Replica replica,
+      Replica holder,
+      OffsetRange offsets,
+      long firstKeptOffset,
+      RetentionOfStart retention,
+      long atMs,
+      Optional<Purge> purge,
+      Proof proof,
+      List<String> assumptions) {}
+
+  LogStarts(PartitionContext context, List<NotExamined> notes) {
+    this.context = context;
+    this.notes = notes;
+    leadership = context.cluster().leadership();
+    TopicPartition partition = TopicPartition.parse(context.partition()).orElseThrow();
+    placement = context.cluster().placement(partition);
+    int node =
+        context
+            .cluster()
+            .configuration()
+            .given()
+            .described(partition)
+            .filter(now -> now.atMs() != null || leadership.events().isEmpty())
+            .map(now -> now.leader())
+            .orElseGet(leadership::lastLeader);
+    leader =
+        context.replicas().stream()
+            .filter(each -> each.nodeId().equals(Optional.of(node)))
+            .findFirst();
+  }
+
+  List<Gap> unexplained() throws IOException {
+    List<Gap> gaps = new ArrayList<>();
+    if (context.topic().equals(InternalTopic.CLUSTER_METADATA.topic())
+        || context.cluster().configuration().isTiered().orElse(false)
+        || context.replicas().stream()
+            .anyMatch(each -> each.inventory().has(EvidenceKind.REMOTE_SEGMENTS))) { // a
+      return gaps;
+    }
+    for (Replica replica : context.replicas()) {
+      Optional<Replica> holder =
+          context.replicas().stream()
+              .filter(other -> isCurrent(other, replica))
+              .min(
+                  Comparator.comparingLong(this::keptFrom)
+                      .thenComparing(other -> !isLeader(other)));
+      if (holder.isPresent() && (!mayLackFiles(replica) || isLackNoted(replica))) {
+        long first = keptFrom(holder.get());
+        long end =
+            Math.min(
+                replica.logStartOffset(),
+                context.ranges().get(context.replicas().indexOf(holder.get())).end());
+        if (first < end) { // b
+          judge(replica, holder.get(), new OffsetRange(first, end - 1)).ifPresent(gaps::add);
+        }
+      }
+    }
+    return gaps;
+  }
+
+  private boolean isLeader(Replica replica) {
+    return leader.filter(replica::equals).isPresent();
+  }
+
+  /** A replica that is away has not heard of the leader's log start. */
+  private boolean isCurrent(Replica holder, Replica other) {
+    if (holder.logEndOffset() >= other.logEndOffset()) {
+      return isLeader(holder) || !leadership.isOutOfSync(holder);
+    }
+    return (isLeader(holder) || leadership.isInSync(holder))
+        && holder.leaderEpochs().latest().orElse(0) >= other.leaderEpochs().latest().orElse(0);
+  }
+
+  /** A follower adopts its leader's log start with its next fetch. */
+  private long keptFrom(Replica holder) {
+    return Math.max(
+        holder.logStartOffset(),
+        Math.max(startOnBroker(holder), leader.map(this::startOnBroker).orElse(0L)));
+  }
+
+  /**
+   * A broker trims the leader epochs at once, but checkpoints its log starts only once a minute.
+   */
+  private long startOnBroker(Replica replica) {
+    long byEpochs = replica.leaderEpochs().firstStartOffset().orElse(replica.logStartOffset());
+    if (mayLackFiles(replica)) {
+      return byEpochs;
+    }
+    return isExact(replica) || retentionOf(replica).refusesDeleteRecords()
+        ? replica.logStartOffset()
+        : Math.max(replica.logStartOffset(), byEpochs);
+  }
+
+  /** Whether the replica's state is that of one moment. */
+  private static boolean isExact(Replica replica) {
+    return replica.fetched().isPresent() || replica.lastStop().isKnownClean();
+  }
+
+  /** If Kafka had deleted the first segments, it would have trimmed the leader epochs too. */
+  static boolean mayLackFiles(Replica replica) {
+    return replica.fetched().isEmpty()
+        && replica.logStartOffset() == replica.segments().get(0).baseOffset()
+        && replica.leaderEpochs().firstStartOffset().orElse(0) < replica.logStartOffset();
+  }
+
+  private boolean isLackNoted(Replica replica) {
+    return notes.stream()
+        .anyMatch(
+            note ->
+                replica.name().equals(note.replica())
+                    && note.has(NotExamined.Cause.ABSENT_OFFSETS)
+                    && note.leavesVerdictOpen());
+  }
+
+  private RetentionOfStart retentionOf(Replica replica) {
+    return new RetentionOfStart(replica, context.cluster().configuration());
+  }
+
+  private Optional<Gap> judge(Replica replica, Replica holder, OffsetRange offsets)
+      throws IOException {
+    RetentionOfStart retention = retentionOf(replica);
+    if (retention.isExplainedBySize()) { // c
+      return Optional.empty();
+    }
+    long newestMs = -1;
+    Batches batches = new Batches(holder, offsets.first());
+    for (SegmentCursor batch = batches.next();
+        batch != null && batch.baseOffset() <= offsets.last();
+        batch = batches.next()) {
+      newestMs = hasData(batch) ? Math.max(newestMs, batch.maxTimestamp()) : newestMs;
+    }
+    Optional<Purge> purge = retention.purgeOf(newestMs);
+    long clusterMs =
+        leadership.events().isEmpty()
+            ? Objects.requireNonNullElse(placement.asOfMs(), 0L)
+            : leadership.lastRecordMs();
+    // A purge dates the deletion. The time of a file may only be that of its last copy.
+    long atMs = purge.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
+    if (retention.hasExpired(newestMs, atMs)) { // d
+      return Optional.empty();
+    }
+    boolean hasSign = purge.isPresent() || mayLackFiles(replica);
+    if (!hasSign
+        && (mayHaveShrunk(replica, retention)
+            || looksLikeDeleteRecords(replica, holder, retention))) { // e, f
+      return Optional.empty();
+    }
+    List<String> assumptions = doubts(replica, holder, retention, purge);
+    Proof proof = assumptions.isEmpty() ? Proof.PROVEN : Proof.OPEN;
+    if (!hasSign
+        && (retention.assumedSettings().isPresent() || retention.isSizeLimitUnknown())) { // h
+      proof = Proof.NONE;
+    }
+    if (retention.isSizeLimitUnknown()) {
+      assumptions.add("the brokers' properties files do not set log.retention.bytes");
+    }
+    batches = new Batches(holder, offsets.first());
+    for (SegmentCursor batch = batches.next();
+        batch != null && batch.baseOffset() <= offsets.last();
+        batch = batches.next()) {
+      if (hasData(batch) && !retention.hasExpired(batch.maxTimestamp(), atMs)) {
+        return Optional.of(
+            new Gap(
+                replica,
+                holder,
+                offsets,
+                Math.max(offsets.first(), batch.baseOffset()),
+                retention,
+                atMs,
+                purge,
+                proof,
+                assumptions));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean hasData(SegmentCursor batch) {
+    return !batch.isControl() && batch.recordsCount() > 0;
+  }
+
+  /** Whether the log may have reached retention.bytes, although this copy of it is smaller. */
+  private boolean mayHaveShrunk(Replica replica, RetentionOfStart retention) {
+    return retention.limitsSize()
+        && (retention.isCompacted()
+            || !isExact(replica)
+            || leadership.isOutOfSync(replica)
+            || replica
+                .fetched()
+                .filter(own -> own.logEndOffset() > own.highWatermark())
+                .isPresent());
+  }
+
+  /** A replica's own retention deletes whole segments. Any other log start came from a leader. */
+  private boolean looksLikeDeleteRecords(
+      Replica replica, Replica holder, RetentionOfStart retention) {
+    return !retention.refusesDeleteRecords()
+        && !isSeenLast(holder, replica)
+        && (startOnBroker(replica) > replica.segments().get(0).baseOffset()
+            || (holder.logEndOffset() < replica.logEndOffset()
+                && holder.logEndOffset() <= replica.logStartOffset())
+            || context.topic().endsWith("-repartition")
+            || context.topic().equals(InternalTopic.SHARE_GROUP_STATE.topic()));
+  }
+
+  /** Whether the leader had its log start after the other replica was read. */
+  private boolean isSeenLast(Replica holder, Replica other) {
+    return isLeader(holder)
+        && (holder.fetched().isPresent()
+            || (isExact(holder) && holder.logEndOffset() >= other.logEndOffset()));
+  }
+
+  /** Row i: what has to be assumed, and may well be false. */
+  private List<String> doubts(
+      Replica replica, Replica holder, RetentionOfStart retention, Optional<Purge> purge)
+      throws IOException {
+    List<String> doubts = new ArrayList<>();
+    if (mayLackFiles(replica)) {
+      doubts.add(
+          "the files are missing on " + replica.name() + " itself, and not only in this copy");
+    } else if (!isSeenLast(holder, replica)
+        && (purge.isPresent()
+            ? wasCopiedBefore(holder, purge.get().untilMs())
+            : !retention.refusesDeleteRecords())) {
+      doubts.add(holder.name() + " has not deleted these records since it was copied");
+    }
+    retention
+        .assumedSettings()
+        .ifPresent(
+            settings ->
+                doubts.add("the brokers go by " + settings + ", which --config can confirm"));
+    return doubts;
+  }
+
+  private static boolean wasCopiedBefore(Replica replica, long timeMs) throws IOException {
+    long copiedMs =
+        MetadataLogEnd.timestampMs(replica.view(), replica.directory().resolveSibling(""));
+    return 0 <= copiedMs && copiedMs < timeMs;
+  }
+}

@@ -1,0 +1,140 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.UtcTime;
+import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.format.layout.PartitionDirectory;
+
+/**
+ * What the topic's retention, now or earlier, says about the records below a replica's log start.
+ */
+final class RetentionOfStart {
+  private static final List<ConfigKey> KEYS =
+      List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
+
+  /** The broker's clock may be ahead of the one that dates the evidence. */
+  private static final long CLOCKS_APART_MS = Duration.ofMinutes(5).toMillis();
+
+  private final Replica replica;
+  private final TopicConfiguration topic;
+  private final ReplicaConfig now;
+  private final RetentionRule rule;
+
+  /** Earlier settings that deleted more than the present ones. */
+  record Purge(String settings, long untilMs) {
+    String inWords() {
+      return "the topic had " + settings + " until " + UtcTime.of(untilMs);
+    }
+  }
+
+  RetentionOfStart(Replica replica, TopicConfiguration topic) {
+    this.replica = replica;
+    this.topic = topic;
+    now = topic.last(replica.nodeId());
+    rule = RetentionRule.of(now);
+  }
+
+  boolean isCompacted() {
+    return now.isCompacted();
+  }
+
+  /** See {@code Partition.deleteRecordsOnLeader}, Kafka 4.2.1. */
+  boolean refusesDeleteRecords() {
+    return now.isCompacted() && !now.isDeleted();
+  }
+
+  /**
+   * The settings that only a default stands for. A broker's file rarely limits the size, so {@link
+   * #isSizeLimitUnknown} is a separate question.
+   */
+  Optional<String> assumedSettings() {
+    List<ConfigKey> unknown =
+        (now.isDeleted() ? Stream.of(ConfigKey.RETENTION_MS) : Stream.of(ConfigKey.CLEANUP_POLICY))
+            .filter(key -> !now.value(key).isKnown())
+            .toList();
+    return unknown.isEmpty() ? Optional.empty() : Optional.of(text(now, unknown.stream()));
+  }
+
+  boolean isSizeLimitUnknown() {
+    return now.isDeleted() && !now.value(ConfigKey.RETENTION_BYTES).isKnown();
+  }
+
+  boolean limitsSize() {
+    return rule.retentionBytes() >= 0;
+  }
+
+  /** Retention by size never leaves fewer bytes than its limit. */
+  boolean isExplainedBySize() {
+    return leavesEnough(rule);
+  }
+
+  private boolean leavesEnough(RetentionRule limits) {
+    return limits.retentionBytes() >= 0 && replica.originalBytes() >= limits.retentionBytes();
+  }
+
+  /** Without a timestamp, a broker goes by the time of a file that is gone. */
+  boolean hasExpired(long timestampMs, long atMs) {
+    return rule.isOld(timestampMs, atMs + CLOCKS_APART_MS);
+  }
+
+  /** The latest settings under which a record of this time could go, although it cannot now. */
+  Optional<Purge> purgeOf(long timestampMs) {
+    TreeSet<Long> changesMs = new TreeSet<>();
+    KEYS.forEach(
+        key ->
+            topic.history(key, replica.nodeId()).stream()
+                .skip(1)
+                .forEach(each -> changesMs.add(each.fromMs())));
+    for (long untilMs : changesMs.descendingSet()) {
+      ReplicaConfig then = topic.at(replica.nodeId(), untilMs - 1);
+      RetentionRule earlier = RetentionRule.of(then);
+      if (!earlier.equals(rule)
+          && (earlier.isOld(timestampMs, untilMs)
+              || (timestampMs < untilMs && leavesEnough(earlier)))) {
+        return Optional.of(
+            new Purge(
+                text(
+                    then,
+                    KEYS.stream()
+                        .filter(key -> !then.value(key).text().equals(now.value(key).text()))),
+                untilMs));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * A time by which the replica's first segments were gone. A broker rewrites its leader epoch
+   * checkpoint when it moves the log start, and a partition can be copied hours after the metadata
+   * log.
+   */
+  long seenAtMs() throws IOException {
+    if (replica.fetched().isPresent()) {
+      return replica.fetched().get().readUntilMs();
+    }
+    return PartitionDirectory.list(replica.view(), replica.directory()).stream()
+        .flatMap(directory -> directory.entries().stream())
+        .mapToLong(entry -> entry.lastModifiedMs())
+        .max()
+        .orElse(0);
+  }
+
+  String presentSettings() {
+    return text(now, now.isDeleted() ? KEYS.stream().skip(1) : KEYS.stream().limit(1));
+  }
+
+  private static String text(ReplicaConfig config, Stream<ConfigKey> keys) {
+    return keys.map(key -> key.kafkaName() + "=" + config.value(key).text())
+        .collect(Collectors.joining(" and "));
+  }
+}
