@@ -71,8 +71,12 @@ public final class GenerateReplicas {
     return ReplicaOptions.of(new Arguments(arguments, DIRECTORY, NAMES, FLAGS));
   }
 
-  /** Writes all replicas, one after the other. What is lost is lost in each partition. */
+  /** Writes all replicas. What is lost is lost in each partition. */
   public static void generate(ReplicaOptions options) throws IOException {
+    if (options.shape().isBusy()) {
+      new BusyCluster(options).write();
+      return;
+    }
     for (int replica = 0; replica < options.replicas(); replica++) {
       LogDirFiles files = new LogDirFiles(options, replica);
       if (options.shape() == Shape.LARGE) {
@@ -87,7 +91,7 @@ public final class GenerateReplicas {
         }
       }
       if (options.shape() == Shape.CLUSTER) {
-        new InternalTopics(options, files).write();
+        ClusterHistory.write(options, files);
       }
       files.write();
     }

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -16,8 +15,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
@@ -27,106 +24,75 @@ import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 
-/**
- * Writes one broker's internal topics as they fit the generated transactions: the cluster metadata,
- * the coordinator's three records for each transaction, and a group's offset for each COMMIT. None
- * of them was cleaned yet.
- */
+/** Writes the cluster metadata and both coordinators' topics. None of them was cleaned yet. */
 final class InternalTopics {
   /** The default of offsets.topic.num.partitions and transaction.state.log.num.partitions. */
-  private static final int PARTITIONS = 50;
+  static final int PARTITIONS = 50;
 
   private static final int TIMEOUT_MS = 60_000;
-  private static final short TRANSACTION_VERSION = 2;
+
   private static final short TRANSACTION_VALUE_VERSION = 1;
   private static final short OFFSET_VALUE_VERSION = 3;
 
   private final ReplicaOptions options;
-  private final LogDirFiles files;
+  private final List<LogDirFiles> logDirs;
+  private final EqualReplicas metadata;
+  private final EqualReplicas[] states;
+  private final EqualReplicas[] offsets;
 
-  InternalTopics(ReplicaOptions options, LogDirFiles files) {
+  /** Begins with the brokers and the topics. */
+  InternalTopics(ReplicaOptions options, List<LogDirFiles> logDirs) throws IOException {
     this.options = options;
-    this.files = files;
-  }
-
-  void write() throws IOException {
+    this.logDirs = logDirs;
+    metadata =
+        new EqualReplicas(logDirs, Topic.CLUSTER_METADATA_TOPIC_NAME, 0, options.segmentBytes());
+    states = open(Topic.TRANSACTION_STATE_TOPIC_NAME);
+    offsets = open(Topic.GROUP_METADATA_TOPIC_NAME);
     writeMetadata();
-    Log[] states = open(Topic.TRANSACTION_STATE_TOPIC_NAME);
-    Log[] offsets = open(Topic.GROUP_METADATA_TOPIC_NAME);
-    for (int partition = 0; partition < options.partitions(); partition++) {
-      History history = new History(options, partition);
-      WrittenBatches batches = WrittenBatches.of(options, partition);
-      long[] startMs = new long[options.producers()];
-      for (WrittenBatch batch = batches.next(); batch != null; batch = batches.next()) {
-        int producer = (int) (batch.number() % options.producers());
-        long nowMs = history.timestampMs(batch.firstRecord());
-        if (startMs[producer] == 0) {
-          startMs[producer] = nowMs;
-          state(states, partition, batch, TransactionState.ONGOING, nowMs, nowMs);
-        } else if (batch.marker() != null) {
-          for (TransactionState state : endOf(batch)) {
-            state(states, partition, batch, state, startMs[producer], nowMs);
-          }
-          startMs[producer] = 0;
-          if (!batch.isAbort()) {
-            commit(offsets, partition, batch.baseOffset(), nowMs);
-          }
-        }
-      }
-    }
-    close(Topic.TRANSACTION_STATE_TOPIC_NAME, states);
-    close(Topic.GROUP_METADATA_TOPIC_NAME, offsets);
   }
 
-  private static List<TransactionState> endOf(WrittenBatch marker) {
-    return marker.isAbort()
-        ? List.of(TransactionState.PREPARE_ABORT, TransactionState.COMPLETE_ABORT)
-        : List.of(TransactionState.PREPARE_COMMIT, TransactionState.COMPLETE_COMMIT);
+  static List<TransactionLogValue.PartitionsSchema> only(String topic, int partition) {
+    return List.of(
+        new TransactionLogValue.PartitionsSchema()
+            .setTopic(topic)
+            .setPartitionIds(List.of(partition)));
   }
 
-  private void state(
-      Log[] logs,
-      int partition,
-      WrittenBatch batch,
-      TransactionState state,
-      long startMs,
-      long nowMs)
+  /** Writes the decision and the completion of a transaction. */
+  void end(String id, TransactionLogValue value, boolean isCommit, long nowMs) throws IOException {
+    state(
+        id,
+        value,
+        isCommit ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT,
+        nowMs);
+    value.setTransactionPartitions(List.of());
+    state(
+        id,
+        value,
+        isCommit ? TransactionState.COMPLETE_COMMIT : TransactionState.COMPLETE_ABORT,
+        nowMs);
+  }
+
+  void state(String id, TransactionLogValue value, TransactionState state, long nowMs)
       throws IOException {
-    TransactionLogValue value =
-        new TransactionLogValue()
-            .setProducerId(batch.producerId())
-            .setProducerEpoch(batch.producerEpoch())
-            .setTransactionTimeoutMs(TIMEOUT_MS)
-            .setTransactionStatus(state.id())
-            .setTransactionStartTimestampMs(startMs)
-            .setTransactionLastUpdateTimestampMs(nowMs)
-            .setClientTransactionVersion(TRANSACTION_VERSION);
-    if (state != TransactionState.COMPLETE_ABORT && state != TransactionState.COMPLETE_COMMIT) {
-      value.setTransactionPartitions(
-          List.of(
-              new TransactionLogValue.PartitionsSchema()
-                  .setTopic(LogDirFiles.TOPIC)
-                  .setPartitionIds(List.of(partition))));
-    }
-    String id = "app-" + partition + "-" + batch.number() % options.producers();
-    logOf(id, logs)
+    value
+        .setTransactionTimeoutMs(TIMEOUT_MS)
+        .setTransactionStatus(state.id())
+        .setTransactionLastUpdateTimestampMs(nowMs);
+    logOf(id, states)
         .append(
             nowMs,
             TransactionLog.keyToBytes(id),
             MessageUtil.toVersionPrefixedBytes(TRANSACTION_VALUE_VERSION, value));
   }
 
-  private static void commit(Log[] logs, int partition, long offset, long nowMs)
+  void commit(String group, String topic, int partition, long offset, long nowMs)
       throws IOException {
-    String group = "group-" + partition % PARTITIONS;
-    logOf(group, logs)
+    logOf(group, offsets)
         .append(
             nowMs,
             MessageUtil.toCoordinatorTypePrefixedBytes(
-                new OffsetCommitKey()
-                    .setGroup(group)
-                    .setTopic(LogDirFiles.TOPIC)
-                    .setPartition(partition)),
+                new OffsetCommitKey().setGroup(group).setTopic(topic).setPartition(partition)),
             MessageUtil.toVersionPrefixedBytes(
                 OFFSET_VALUE_VERSION,
                 new OffsetCommitValue()
@@ -136,30 +102,28 @@ final class InternalTopics {
   }
 
   /** Source: {@code TransactionStateManager.partitionFor}, and likewise for groups. */
-  private static Log logOf(String id, Log[] logs) {
+  private static EqualReplicas logOf(String id, EqualReplicas[] logs) {
     return logs[Utils.abs(id.hashCode()) % PARTITIONS];
   }
 
   private void writeMetadata() throws IOException {
-    Log log = new Log(Topic.CLUSTER_METADATA_TOPIC_NAME, 0);
+
     List<Integer> brokers = IntStream.rangeClosed(1, options.replicas()).boxed().toList();
     for (int broker : brokers) {
       metadata(
-          log,
+          History.FIRST_TIMESTAMP_MS,
           new RegisterBrokerRecord().setBrokerId(broker).setBrokerEpoch(broker).setFenced(false));
     }
-    topic(log, LogDirFiles.TOPIC, options.partitions(), brokers);
-    topic(log, Topic.TRANSACTION_STATE_TOPIC_NAME, PARTITIONS, brokers);
-    topic(log, Topic.GROUP_METADATA_TOPIC_NAME, PARTITIONS, brokers);
-    log.segments.close();
+    topic(LogDirFiles.TOPIC, options.partitions(), brokers);
+    topic(Topic.TRANSACTION_STATE_TOPIC_NAME, PARTITIONS, brokers);
+    topic(Topic.GROUP_METADATA_TOPIC_NAME, PARTITIONS, brokers);
   }
 
-  private void topic(Log log, String name, int partitions, List<Integer> brokers)
-      throws IOException {
-    Uuid id = files.topicId(name);
-    metadata(log, new TopicRecord().setName(name).setTopicId(id));
+  private void topic(String name, int partitions, List<Integer> brokers) throws IOException {
+    Uuid id = logDirs.get(0).topicId(name);
+    metadata(History.FIRST_TIMESTAMP_MS, new TopicRecord().setName(name).setTopicId(id));
     metadata(
-        log,
+        History.FIRST_TIMESTAMP_MS,
         new ConfigRecord()
             .setResourceType(ConfigResource.Type.TOPIC.id())
             .setResourceName(name)
@@ -167,7 +131,7 @@ final class InternalTopics {
             .setValue("compact"));
     for (int partition = 0; partition < partitions; partition++) {
       metadata(
-          log,
+          History.FIRST_TIMESTAMP_MS,
           new PartitionRecord()
               .setTopicId(id)
               .setPartitionId(partition)
@@ -179,45 +143,28 @@ final class InternalTopics {
     }
   }
 
-  private static void metadata(Log log, ApiMessage message) throws IOException {
+  void metadata(long nowMs, ApiMessage message) throws IOException {
     ApiMessageAndVersion record = new ApiMessageAndVersion(message, (short) 0);
     ObjectSerializationCache cache = new ObjectSerializationCache();
     ByteBuffer value = ByteBuffer.allocate(MetadataRecordSerde.INSTANCE.recordSize(record, cache));
     MetadataRecordSerde.INSTANCE.write(record, cache, new ByteBufferAccessor(value));
-    log.append(History.FIRST_TIMESTAMP_MS, null, value.array());
+    metadata.append(nowMs, null, value.array());
   }
 
-  private Log[] open(String topic) throws IOException {
-    Log[] logs = new Log[PARTITIONS];
+  private EqualReplicas[] open(String topic) throws IOException {
+    EqualReplicas[] logs = new EqualReplicas[PARTITIONS];
     for (int partition = 0; partition < PARTITIONS; partition++) {
-      logs[partition] = new Log(topic, partition);
+      logs[partition] = new EqualReplicas(logDirs, topic, partition, options.segmentBytes());
     }
     return logs;
   }
 
-  private void close(String topic, Log[] logs) throws IOException {
-    for (int partition = 0; partition < PARTITIONS; partition++) {
-      logs[partition].segments.close();
-      files.add(topic, partition, logs[partition].endOffset, -1);
-    }
-  }
-
-  /** A partition with a batch for each record. */
-  private final class Log {
-    private final SegmentWriter segments;
-    private long endOffset;
-
-    Log(String topic, int partition) throws IOException {
-      segments = new SegmentWriter(files.newPartition(topic, partition), options.segmentBytes());
-    }
-
-    void append(long timestampMs, byte[] key, byte[] value) throws IOException {
-      long offset = endOffset++;
-      ByteBuffer bytes =
-          MemoryRecords.withRecords(
-                  offset, Compression.NONE, 0, new SimpleRecord(timestampMs, key, value))
-              .buffer();
-      segments.append(bytes, WrittenBatch.ofOneRecord(offset), timestampMs, offset);
+  void close() throws IOException {
+    metadata.close();
+    for (EqualReplicas[] logs : List.of(states, offsets)) {
+      for (EqualReplicas log : logs) {
+        log.close();
+      }
     }
   }
 }

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
@@ -41,10 +43,16 @@ final class LogDirFiles {
    * @param startOffsets of the epochs from 0 on
    */
   static void writeLeaderEpochs(Path partition, List<Long> startOffsets) throws IOException {
+    SortedMap<Integer, Long> byEpoch = new TreeMap<>();
+    startOffsets.forEach(offset -> byEpoch.put(byEpoch.size(), offset));
+    writeLeaderEpochs(partition, byEpoch);
+  }
+
+  static void writeLeaderEpochs(Path partition, SortedMap<Integer, Long> startOffsets)
+      throws IOException {
     StringBuilder text = new StringBuilder("0\n" + startOffsets.size() + "\n");
-    for (int epoch = 0; epoch < startOffsets.size(); epoch++) {
-      text.append(epoch).append(' ').append(startOffsets.get(epoch)).append('\n');
-    }
+    startOffsets.forEach(
+        (epoch, offset) -> text.append(epoch).append(' ').append(offset).append('\n'));
     Files.writeString(partition.resolve("leader-epoch-checkpoint"), text);
   }
 

@@ -61,8 +61,8 @@ public record ReplicaOptions(
         "one version of each key");
     require(!shape.hasTransactions() || !losesTombstone, "no lost tombstone in transactions");
     require(
-        shape.hasOutage() ? !losesTombstone && versions == 1 : !usesOldProtocol,
-        "--old-protocol only with an outage, and --lost-tombstone and --versions only without");
+        shape.hasOutage() || shape.isBusy() ? !losesTombstone && versions == 1 : !usesOldProtocol,
+        "--old-protocol only with an outage or a busy shape, and --lost-tombstone and --versions only without");
   }
 
   private static void require(boolean holds, String what) {
@@ -76,10 +76,12 @@ public record ReplicaOptions(
     Shape shape = Shape.named(arguments.text("shape", "equal"));
     int keyBytes = (int) arguments.number("key-bytes", 16);
     int perBatch =
-        shape == Shape.SINGLE
+        shape == Shape.SINGLE || shape.isBusy()
             ? 1
             : (int) arguments.number("records-per-batch", shape.isChangelog() ? 2 : 100);
-    long records = arguments.number("records", shape == Shape.CLUSTER ? 1000 : 1_000_000);
+    long records =
+        arguments.number(
+            "records", shape == Shape.CLUSTER ? 1000 : shape.isBusy() ? 210_000 : 1_000_000);
     long bytes = arguments.number("bytes", 0);
     long overhead = keyBytes + RECORD_OVERHEAD_BYTES + BATCH_HEADER_BYTES / perBatch;
     long valueBytes =
@@ -90,7 +92,9 @@ public record ReplicaOptions(
         Path.of(arguments.text("directory", "")),
         shape,
         arguments.number("seed", 1),
-        (int) arguments.number("replicas", shape.isChangelog() || shape.hasOutage() ? 3 : 2),
+        (int)
+            arguments.number(
+                "replicas", shape.isChangelog() || shape.hasOutage() || shape.isBusy() ? 3 : 2),
         (int)
             arguments.number(
                 "partitions", shape == Shape.CLUSTER ? 2000 : shape == Shape.OUTAGE ? 48 : 1),
@@ -100,8 +104,8 @@ public record ReplicaOptions(
         (int) arguments.number("versions", shape == Shape.BEHIND || shape == Shape.UNEVEN ? 2 : 1),
         perBatch,
         (int) arguments.number("tombstone-every", isRewritten ? perBatch : 1000),
-        (int) arguments.number("producers", producers),
-        arguments.number("segment-bytes", 1L << 30),
+        (int) arguments.number("producers", shape.isBusy() ? 500 : producers),
+        arguments.number("segment-bytes", shape.isBusy() ? 100L << 20 : 1L << 30),
         CompressionType.forName(arguments.text("codec", "none")),
         arguments.flag("lost-tombstone"),
         arguments.flag("old-protocol"),

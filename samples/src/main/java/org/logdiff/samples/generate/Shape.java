@@ -52,7 +52,19 @@ public enum Shape {
    * Each key is inserted, and then random keys are updated or deleted. The three cleaners are at
    * different points of their cycle, and broker 2 has missed five tombstones.
    */
-  LARGE;
+  LARGE,
+
+  /** Equal replicas of a tiny topic, beside the large internal topics of many other clients. */
+  BUSY,
+
+  /**
+   * As {@link #BUSY}, and the coordinator has skipped an ABORT while {@code foo-0} had no leader.
+   */
+  BUSY_BROKEN;
+
+  boolean isBusy() {
+    return this == BUSY || this == BUSY_BROKEN;
+  }
 
   boolean hasOutage() {
     return losesTombstones() || this == LOST_ABORTS || this == LOST_COMMITS || this == LARGE;
@@ -82,7 +94,7 @@ public enum Shape {
   /** Whether a replica was cleaned. */
   boolean isCleaned(int replica) {
     return switch (this) {
-      case EQUAL -> false;
+      case EQUAL, BUSY, BUSY_BROKEN -> false;
       case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS, BROKEN, LARGE -> true;
       case BEHIND, TRANSACTIONS, CHANGELOG, CLUSTER -> replica == 0;
     };
