@@ -489,7 +489,8 @@ public final class ClusterComparison {
           drafts,
           new GroupLogs(view, resolver.logDirs(), notes),
           draft -> witnesses.eventsOf(draft.topicPartition(), draft.topicId()),
-          new ExhibitReader(view, resolver.logDirs(), request.exhibitBytes(), failures));
+          new ExhibitReader(view, resolver.logDirs(), request.exhibitBytes(), failures),
+          !resolver.scope().isLast() || examined.size() < partitions().size());
     }
     RunAnswers.addTo(
         drafts,

@@ -186,12 +186,9 @@ class CoverageTest {
   }
 
   @Test
-  void largeLogsOfGroupsAreSkippedWithAWordUnlessThereIsAFinding() throws IOException {
-    String skipped =
-        "__consumer_offsets and __share_group_state: their logs are larger than 16 MiB";
-    assertFalse(run(Samples.named("healthy").directory(), "-p", "foo-0").words().contains(skipped));
-    assertRun(0, skipped, run(withLargeGroups("healthy"), "-p", "foo-0"));
-    String broken = "lost-abort-marker-read-tv2-killed";
+  void largeLogsOfGroupsAreReadLikeSmallOnes() throws IOException {
+    assertFalse(run(withLargeGroups("healthy"), "-p", "foo-0").words().contains("committed offsets in"));
+String broken = "lost-abort-marker-read-tv2-killed";
     JsonNode readers =
         JsonRun.of(withLargeGroups(broken), "-p", "foo-0").at("/partitions/0/readers");
     assertFalse(readers.isEmpty());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.logdiff.analysis.replica.Unreadable;
@@ -109,13 +110,24 @@ public final class GroupLogs {
 
   /** The same with a function, which returns null for a partition that is not wanted. */
   public void readInto(Function<String, Consumer<GroupPosition>> sinks) {
+    readByGroup(log -> (group, partition) -> sinks.apply(partition));
+  }
+
+  /**
+   * The same with a function for each partition of the groups' topics. That function takes a group
+   * and the partition that it reads, and is asked at least once for each such pair.
+   */
+  public void readByGroup(
+      Function<TopicPartition, BiFunction<String, String, Consumer<GroupPosition>>> sinks) {
     copies.forEach(
         (partition, all) -> {
           try {
             Copy copy = latest(view, all);
             GroupRecords records =
                 new GroupRecords(
-                    InternalTopic.of(partition.topic()).orElseThrow(), copy.broker, sinks);
+                    InternalTopic.of(partition.topic()).orElseThrow(),
+                    copy.broker,
+                    sinks.apply(partition));
             new RecordWalk(view, records).walk(copy.directory.segments());
             records.end();
             records
@@ -146,6 +158,9 @@ public final class GroupLogs {
 
   /** Of those that end alike, the one that its cleaner has left most of. */
   private static Copy latest(EvidenceView view, List<Copy> all) throws IOException {
+    if (all.size() == 1) {
+      return all.get(0);
+    }
     Copy latest = null;
     long latestEnd = -1;
     for (Copy copy :
@@ -171,6 +186,7 @@ public final class GroupLogs {
         SegmentCursor cursor = SegmentCursor.ofHeaders();
         cursor.open(file, end);
         for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
+          cursor.passAscending((bytes, at) -> true);
           end = kind == SpanKind.BATCH ? Math.max(end, cursor.nextOffset()) : end;
         }
       }

@@ -3,8 +3,8 @@ package org.logdiff.analysis.witness;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
@@ -16,6 +16,7 @@ import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.message.MessageReading;
 import org.logdiff.format.message.MessageValue;
 import org.logdiff.format.message.RecordReading;
+import org.logdiff.format.pattern.BytesCache;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -29,13 +30,19 @@ final class GroupRecords implements RecordVisitor {
   private final MarkerReader markers = new MarkerReader();
   private final InternalTopic topic;
   private final String broker;
-  private final Function<String, Consumer<GroupPosition>> sinks;
+  private final BiFunction<String, String, Consumer<GroupPosition>> sinks;
+
+  /** The keys of the commits that nobody wants, which are not decoded again. */
+  private final BytesCache<Boolean> unwanted = new BytesCache<>();
+
   private final CommitOrder order = new CommitOrder();
 
   private String firstTrouble;
 
   GroupRecords(
-      InternalTopic topic, String broker, Function<String, Consumer<GroupPosition>> sinks) {
+      InternalTopic topic,
+      String broker,
+      BiFunction<String, String, Consumer<GroupPosition>> sinks) {
     this.topic = topic;
     this.broker = broker;
     this.sinks = sinks;
@@ -65,6 +72,10 @@ final class GroupRecords implements RecordVisitor {
       shareState(batch, record);
       return;
     }
+    if (record.hasKey()
+        && unwanted.get(record.array(), record.keyAt(), record.keyLength()) != null) {
+      return;
+    }
     Decoded<OffsetCommitRecord> decoded = OffsetCommitRecord.decode(record);
     decoded
         .damages()
@@ -82,8 +93,9 @@ final class GroupRecords implements RecordVisitor {
 
   private void commit(SegmentCursor batch, RecordCursor record, OffsetCommitRecord commit) {
     String partition = commit.topic() + "-" + commit.partition();
-    Consumer<GroupPosition> sink = sinks.apply(partition);
+    Consumer<GroupPosition> sink = sinks.apply(commit.group(), partition);
     if (sink == null) {
+      unwanted.put(record.array(), record.keyAt(), record.keyLength(), true);
       return;
     }
     GroupPosition position =
@@ -110,15 +122,17 @@ final class GroupRecords implements RecordVisitor {
       trouble(batch.file().path(), batch.position(), "damaged, or written by a newer Kafka");
       return;
     }
+    String group = ((MessageValue.Text) key.field("groupId").orElseThrow()).value();
     Consumer<GroupPosition> sink =
         sinks.apply(
+            group,
             ((MessageValue.Id) key.field("topicId").orElseThrow()).value()
                 + ":"
                 + number(key, "partition"));
     if (sink != null && (value == null || number(value, "startOffset") >= 0)) {
       sink.accept(
           new GroupPosition(
-              ((MessageValue.Text) key.field("groupId").orElseThrow()).value(),
+              group,
               true,
               value == null ? -1 : number(value, "startOffset"),
               -1,

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Application;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.config.GivenConfig;
@@ -21,7 +20,10 @@ import org.logdiff.format.disk.EvidenceView;
 
 /** Adds the groups to the partitions of a run, with one pass over their logs. */
 public final class Readers {
-  /** Larger logs of groups are read only if some partition has a finding. */
+  /**
+   * A part of a run reads larger logs of groups only for a finding, because a run can have
+   * thousands of parts.
+   */
   private static final long ALWAYS_READ_BYTES = 16 << 20;
 
   private Readers() {}
@@ -51,16 +53,19 @@ public final class Readers {
 
   /**
    * @param events of a partition, by the cluster's metadata
+   * @param isPartOfRun whether the run has other partitions too
    */
   public static void addTo(
       List<PartitionDraft> drafts,
       GroupLogs logs,
       Function<PartitionDraft, List<PartitionEvent>> events,
-      ExhibitReader exhibits) {
+      ExhibitReader exhibits,
+      boolean isPartOfRun) {
     if (logs.isEmpty()) {
       return;
     }
-    if (logs.sizeBytes() > ALWAYS_READ_BYTES
+    if (isPartOfRun
+        && logs.sizeBytes() > ALWAYS_READ_BYTES
         && drafts.stream().allMatch(draft -> draft.findings().isEmpty())) {
       logs.skip(
           "their logs are larger than 16 MiB and are only read when a partition has a finding,"
@@ -80,21 +85,13 @@ public final class Readers {
             Stream.concat(
                 logs.topics().stream(),
                 drafts.stream().map(draft -> draft.topicPartition().topic())));
-    if (drafts.stream()
-        .anyMatch(
-            draft ->
-                draft
-                    .differingKeys()
-                    .disputes()
-                    .downstream()
-                    .isOf(Application.Framework.STREAMS))) {
-      // The application of a changelog commits in other topics, which need not be compared.
-      logs.readInto(
-          name ->
-              readers.containsKey(name) ? readers.get(name).andThen(streams::note) : streams::note);
-    } else {
-      logs.read(Map.copyOf(readers));
-    }
+    logs.readByGroup(
+        log ->
+            (group, partition) -> {
+              // The application of a changelog commits in other topics, which need not be compared.
+              streams.note(group);
+              return readers.get(partition);
+            });
     for (PartitionDraft draft : drafts) {
       if (!draft.replicas().isEmpty()) {
         readers.get(draft.partition()).finish(exhibits);

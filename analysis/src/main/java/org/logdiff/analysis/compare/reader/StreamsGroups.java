@@ -12,7 +12,6 @@ import org.logdiff.analysis.assess.Application;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
-import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -30,9 +29,9 @@ final class StreamsGroups {
             .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Takes a position in any partition. */
-  void note(GroupPosition position) {
-    groups.add(position.group());
+  /** Takes a group that has committed in any partition. */
+  void note(String group) {
+    groups.add(group);
   }
 
   /** Names the groups that read a partition, and the application of a changelog. */

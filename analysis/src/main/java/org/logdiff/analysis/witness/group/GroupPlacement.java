@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
@@ -33,11 +34,8 @@ public final class GroupPlacement {
   /** The default of offsets.topic.num.partitions. */
   private static final int USUAL_PARTITIONS = 50;
 
-  /** Larger logs are read only if the evidence shows that partitions were added. */
-  private static final long ALWAYS_READ_BYTES = 16 << 20;
-
   private final int count;
-  private final boolean wasRaised;
+
   private final boolean isAsCreated;
 
   /** One group's commits in one partition of the topic. */
@@ -63,7 +61,7 @@ public final class GroupPlacement {
     boolean isAboveDefault =
         known < atLeast && atLeast > USUAL_PARTITIONS && atLeast == given.size();
     count = known >= atLeast ? known : isAboveDefault ? atLeast : 0;
-    wasRaised =
+    boolean wasRaised =
         isAboveDefault
             || histories.stream().map(each -> each.events().get(0).timestampMs()).distinct().count()
                 > 1;
@@ -95,13 +93,16 @@ public final class GroupPlacement {
   }
 
   public boolean isMisplaced(GroupPosition commit) {
-    if (count == 0 || isAsCreated || commit.isShareGroup()) {
-      return false;
-    }
-    int number = logOf(commit).partition();
-    return InternalTopic.partitionFor(commit.group(), count) != number
+    return count > 0
+        && !isAsCreated
+        && !commit.isShareGroup()
+        && isMisplaced(commit.group(), logOf(commit).partition());
+  }
+
+  private boolean isMisplaced(String group, int number) {
+    return InternalTopic.partitionFor(group, count) != number
         && IntStream.range(number + 1, count)
-            .anyMatch(old -> InternalTopic.partitionFor(commit.group(), old) == number);
+            .anyMatch(old -> InternalTopic.partitionFor(group, old) == number);
   }
 
   private static TopicPartition logOf(GroupPosition commit) {
@@ -115,11 +116,12 @@ public final class GroupPlacement {
    */
   public Map<Stored, Map<String, GroupPosition>> misplacedIn(GroupLogs logs) {
     Map<Stored, Map<String, GroupPosition>> latest = new LinkedHashMap<>();
-    if (count == 0 || isAsCreated || (!wasRaised && logs.sizeBytes() > ALWAYS_READ_BYTES)) {
+    if (count == 0 || isAsCreated) {
       return latest;
     }
-    readAll(
+    read(
         logs,
+        (log, group) -> isMisplaced(group, log.partition()),
         (partition, commit) -> {
           if (isMisplaced(commit)) {
             latest
@@ -132,8 +134,9 @@ public final class GroupPlacement {
         (stored, commits) ->
             byGroup.computeIfAbsent(stored.group(), any -> new ArrayList<>()).add(commits));
     if (!byGroup.isEmpty()) {
-      readAll(
+      read(
           logs,
+          (log, group) -> byGroup.containsKey(group),
           (partition, commit) -> {
             for (Map<String, GroupPosition> commits :
                 byGroup.getOrDefault(commit.group(), List.of())) {
@@ -147,7 +150,13 @@ public final class GroupPlacement {
     return latest;
   }
 
-  private static void readAll(GroupLogs logs, BiConsumer<String, GroupPosition> sink) {
-    logs.readInto(partition -> commit -> sink.accept(partition, commit));
+  private static void read(
+      GroupLogs logs,
+      BiPredicate<TopicPartition, String> isWanted,
+      BiConsumer<String, GroupPosition> sink) {
+    logs.readByGroup(
+        log ->
+            (group, partition) ->
+                isWanted.test(log, group) ? commit -> sink.accept(partition, commit) : null);
   }
 }
