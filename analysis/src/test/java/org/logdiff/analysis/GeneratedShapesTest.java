@@ -81,6 +81,37 @@ class GeneratedShapesTest {
     assertTrue(report.partitions().stream().allMatch(p -> p.findings().isEmpty()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"busy, 0", "busy-broken, 1"})
+  void aBusyClusterHasOnlyItsSkippedMarker(String shape, int losses) throws IOException {
+    GenerateReplicas.generate(
+        GenerateReplicas.options(
+            directory.toString(),
+            "--shape",
+            shape,
+            "--records",
+            "200",
+            "--producers",
+            "8",
+            "--partitions",
+            "2",
+            "--replicas",
+            "2"));
+    ComparisonReport report =
+        compare(
+            List.of(directory.resolve("kafka1"), directory.resolve("kafka2")),
+            2,
+            AMPLE_BYTES,
+            ParallelWalk.CHUNK_BYTES);
+    assertEquals(losses == 0 ? Verdict.CONSISTENT : Verdict.INCONSISTENT, report.verdict());
+    assertEquals(
+        losses,
+        report.partitions().stream()
+            .flatMap(p -> p.findings().stream())
+            .filter(f -> f.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+            .count());
+  }
+
   private List<Path> generate(String shape, String codec, int partitions, boolean isLost)
       throws IOException {
     List<String> arguments =

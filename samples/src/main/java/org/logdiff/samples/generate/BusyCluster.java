@@ -103,6 +103,7 @@ final class BusyCluster {
         nowMs,
         new PartitionChangeRecord()
             .setTopicId(logDirs.get(0).topicId(LogDirFiles.TOPIC))
+            .setPartitionId(0)
             .setLeader(leader));
   }
 

@@ -34,7 +34,10 @@ class GenerateReplicasTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @EnumSource(value = Shape.class, mode = EnumSource.Mode.EXCLUDE, names = {"CLUSTER", "BUSY", "BUSY_BROKEN"})
+  @EnumSource(
+      value = Shape.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CLUSTER", "BUSY", "BUSY_BROKEN"})
   void batchesAreValidAndInOrder(Shape shape) throws IOException {
     GenerateReplicas.generate(options("a", shape, "--replicas", "3", "--codec", "zstd"));
     for (String broker : List.of("kafka1", "kafka2", "kafka3")) {
@@ -55,7 +58,10 @@ class GenerateReplicasTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = Shape.class, mode = EnumSource.Mode.EXCLUDE, names = {"CLUSTER", "BUSY", "BUSY_BROKEN"})
+  @EnumSource(
+      value = Shape.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CLUSTER", "BUSY", "BUSY_BROKEN"})
   void sameSeedSameBytes(Shape shape) throws IOException {
     GenerateReplicas.generate(options("a", shape, "--seed", "7"));
     GenerateReplicas.generate(options("b", shape, "--seed", "7"));

@@ -81,7 +81,13 @@ enum Workload {
       "2,000 partitions like changelog, with the cluster metadata and both coordinators' topics",
       "--shape cluster"),
 
-  /** (10) The incident that logdiff is for. */
+  /** The scale is that of the entries in each partition of the coordinators' topics. */
+BUSY(210_000, "a tiny topic beside 500 producers and groups, and a week's metadata log", "--shape busy"),
+
+/** The worst case too, because every producer is a suspect in foo-1. */
+BUSY_BROKEN(BUSY.count, "as busy, with a skipped ABORT in foo-0, and a running transaction of each producer in foo-1", "--shape busy-broken --partitions 2"),
+
+/** (10) The incident that logdiff is for. */
   OUTAGE(
       2_000_000,
       "one of three replicas missed the tombstones of 500,000 of 5,000,000 keys, in 50 partitions",
@@ -169,7 +175,9 @@ enum Workload {
     return compareTo(OUTAGE) >= 0;
   }
 
-  static Workload named(String name) {
+  boolean isBusy() { return this == BUSY || this == BUSY_BROKEN; }
+
+static Workload named(String name) {
     return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
