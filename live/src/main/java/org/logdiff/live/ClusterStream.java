@@ -167,7 +167,8 @@ public final class ClusterStream {
                   + MarkedNames.foreign(scratch.limit())
                   + "; "
                   + scratch.wayOut(),
-              false);
+              // Only the coordinators' entries can show a marker that all replicas lack.
+              topic.equals(CoordinatorTopics.TRANSACTION_STATE));
     }
   }
 

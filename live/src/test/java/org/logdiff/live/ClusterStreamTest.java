@@ -413,6 +413,23 @@ class ClusterStreamTest {
   }
 
   @Test
+  void aTransactionLogThatDoesNotFitLeavesTheVerdictOpen() throws IOException {
+    for (int number = 0; number < 4; number++) {
+      write("__transaction_state-" + number, "a=*", "b=*");
+    }
+    write("foo-0", "a=1");
+    roomBytes = 800_000;
+    ComparisonReport report = streamed();
+    assertEquals(Verdict.UNDETERMINED, report.verdict());
+    assertTrue(
+        report.notExamined().stream()
+            .anyMatch(
+                each ->
+                    each.leavesVerdictOpen()
+                        && each.what().equals("__transaction_state as evidence")));
+  }
+
+  @Test
   void aWholeFetchThatDoesNotFitReadsNothing() throws IOException {
     write("large-0", "a=*", "b=*");
     roomBytes = 200_000;

@@ -132,10 +132,20 @@ public final class ClusterMetadataLog {
   @Internal
   public static ClusterMetadataLog readMatching(
       EvidenceView view, List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
+    return readMatching(view, logDirs, topics, isMigrating, MetadataState.CHANGE_LIMIT);
+  }
+
+  static ClusterMetadataLog readMatching(
+      EvidenceView view,
+      List<Path> logDirs,
+      Predicate<String> topics,
+      boolean isMigrating,
+      long changeLimit) {
     List<NotExamined> notes = new ArrayList<>();
     MetadataReplay best = null;
     for (Copy copy : copies(view, logDirs, notes)) {
-      MetadataReplay replay = MetadataReplay.of(copy.logDir(), copy.directory(), topics);
+      MetadataReplay replay =
+          MetadataReplay.of(copy.logDir(), copy.directory(), topics, changeLimit);
       if (!isMigrating
           && isOnZooKeeper(metaProperties(view, copy.logDir()), replay.state().kraftBrokers())) {
         notes.add(
@@ -158,11 +168,11 @@ public final class ClusterMetadataLog {
                               + replay.nextOffset()
                               + " on",
                           why,
-                          false)));
+                          replay.isCutOff())));
       if (best == null || replay.nextOffset() > best.nextOffset()) {
         best = replay;
       }
-      if (replay.silence().isEmpty()) {
+      if (replay.silence().isEmpty() || replay.isCutOff()) {
         break;
       }
     }

@@ -47,9 +47,11 @@ final class MetadataReplay implements RecordVisitor {
 
   private final Path logDir;
   private final MetadataState state;
+  private final long changeLimit;
   private final List<Held> held = new ArrayList<>();
   private boolean isInTransaction;
   private boolean isSnapshot;
+  private boolean isCutOff;
   private final Map<Integer, Long> controllerEpochs = new HashMap<>();
   private long lastRecordMs = -1;
   private boolean isFromTheBeginning;
@@ -59,7 +61,8 @@ final class MetadataReplay implements RecordVisitor {
   /** A record of a metadata transaction that has not ended yet. */
   private record Held(MetadataBody body, RecordPoint at) {}
 
-  private MetadataReplay(Path logDir, Predicate<String> isAskedFor) {
+  private MetadataReplay(Path logDir, Predicate<String> isAskedFor, long changeLimit) {
+    this.changeLimit = changeLimit;
     this.logDir = logDir;
     this.state = new MetadataState(isAskedFor);
   }
@@ -69,8 +72,8 @@ final class MetadataReplay implements RecordVisitor {
   }
 
   static MetadataReplay of(
-      Path logDir, PartitionDirectory directory, Predicate<String> isAskedFor) {
-    MetadataReplay replay = new MetadataReplay(logDir, isAskedFor);
+      Path logDir, PartitionDirectory directory, Predicate<String> isAskedFor, long changeLimit) {
+    MetadataReplay replay = new MetadataReplay(logDir, isAskedFor, changeLimit);
     try {
       if (replay.start(directory)) {
         new RecordWalk(directory.view(), replay).walk(directory.segments());
@@ -136,7 +139,8 @@ final class MetadataReplay implements RecordVisitor {
         decoded.isPresent()
             && !(decoded.get().body() instanceof MetadataBody.Undecoded
                 && decoded.get().type().map(NEEDED::contains).orElse(false));
-    if (!isUnderstood || state.isFull()) {
+    if (!isUnderstood || state.changes() >= changeLimit) {
+      isCutOff = isUnderstood;
       fallSilent(
           Shown.path(batch.file().path())
               + " at byte "
@@ -144,7 +148,9 @@ final class MetadataReplay implements RecordVisitor {
               + ", offset "
               + record.offset()
               + (isUnderstood
-                  ? ": more than " + MetadataState.CHANGE_LIMIT + " changes"
+                  ? ": more than "
+                      + changeLimit
+                      + " changes; select fewer topics, or set a larger -Xmx in LOGDIFF_OPTS"
                   : decoded.map(r -> ": written by a newer Kafka: " + r).orElse(": damaged")));
       return;
     }
@@ -220,6 +226,11 @@ final class MetadataReplay implements RecordVisitor {
   /** The offset up to which it was replayed. */
   long nextOffset() {
     return nextOffset;
+  }
+
+  /** Whether the log goes on, but the replay has no room for more changes. */
+  boolean isCutOff() {
+    return isCutOff;
   }
 
   /** Why not to the end; empty if it was. */

@@ -23,7 +23,7 @@ import org.logdiff.format.internal.MetadataBody;
  */
 final class MetadataState {
   /** Changes kept, of all kinds together: some 300 bytes each. */
-  static final int CHANGE_LIMIT = 500_000;
+  static final long CHANGE_LIMIT = Math.max(500_000, Runtime.getRuntime().maxMemory() / 1024);
 
   private final Predicate<String> isAskedFor;
   private final Map<KafkaUuid, TopicHistory.Builder> topics = new LinkedHashMap<>();
@@ -69,9 +69,9 @@ final class MetadataState {
     return isAskedFor;
   }
 
-  /** Whether there is no room for more changes. */
-  boolean isFull() {
-    return changes >= CHANGE_LIMIT;
+  /** How many changes are kept. */
+  long changes() {
+    return changes;
   }
 
   /** Whether a record would change anything here. */

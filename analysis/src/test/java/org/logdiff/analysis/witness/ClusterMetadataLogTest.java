@@ -35,7 +35,10 @@ import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Samples;
 
 class ClusterMetadataLogTest {
   private static final String PARTITION = "__cluster_metadata-0";
@@ -106,6 +109,19 @@ class ClusterMetadataLogTest {
   private ClusterMetadataLog read() {
     return ClusterMetadataLog.read(
         List.of(dir.resolve("kafka1"), dir.resolve("kafka2")), Set.of("foo"));
+  }
+
+  @Test
+  void aLogWithMoreChangesThanFitLeavesTheVerdictOpen() {
+    ClusterMetadataLog log =
+        ClusterMetadataLog.readMatching(
+            EvidenceView.shared(),
+            Samples.named("skipped-markers").brokers(),
+            any -> true,
+            false,
+            10);
+    assertFalse(log.isReadToTheEnd());
+    assertEquals(List.of(true), log.notes().stream().map(NotExamined::leavesVerdictOpen).toList());
   }
 
   @Test
