@@ -187,8 +187,9 @@ class CoverageTest {
 
   @Test
   void largeLogsOfGroupsAreReadLikeSmallOnes() throws IOException {
-    assertFalse(run(withLargeGroups("healthy"), "-p", "foo-0").words().contains("committed offsets in"));
-String broken = "lost-abort-marker-read-tv2-killed";
+    assertFalse(
+        run(withLargeGroups("healthy"), "-p", "foo-0").words().contains("committed offsets in"));
+    String broken = "lost-abort-marker-read-tv2-killed";
     JsonNode readers =
         JsonRun.of(withLargeGroups(broken), "-p", "foo-0").at("/partitions/0/readers");
     assertFalse(readers.isEmpty());

@@ -413,17 +413,18 @@ class LauncherIT {
   }
 
   @ParameterizedTest
-@CsvSource({"foo-0,false", "__transaction_state-7,true"})
-void largeInternalTopicsGetTheSecondCompiler(String partition, boolean isUsed) throws Exception {
-Path directory = Files.createDirectories(folder.resolve("logs").resolve(partition));
-Files.write(directory.resolve("0".repeat(20) + ".index"), new byte[8]);
-for (int segment = 0; segment < 13; segment++) {
-Files.write(directory.resolve("%020d.log".formatted(segment)), new byte[10 << 20]);
-}
-assertEquals(isUsed, usesSecondCompiler(directory.getParent().toString(), "-p", "foo-0"));
-}
+  @CsvSource({"foo-0,false", "__transaction_state-7,true"})
+  void largeInternalTopicsGetTheSecondCompiler(String partition, boolean isUsed) throws Exception {
+    Path directory = Files.createDirectories(folder.resolve("logs").resolve(partition));
+    Files.write(directory.resolve("0".repeat(20) + ".index"), new byte[8]);
+    for (int segment = 0; segment < 13; segment++) {
+      Files.write(directory.resolve("%020d.log".formatted(segment)), new byte[10 << 20]);
+    }
+    assertEquals(isUsed, usesSecondCompiler(directory.getParent().toString(), "-p", "foo-0"));
+  }
 
-@Test void largeTextLogsGetTheSecondCompiler() throws Exception {
+  @Test
+  void largeTextLogsGetTheSecondCompiler() throws Exception {
     Path log = Files.write(folder.resolve("server.log.gz"), new byte[100]);
     assertFalse(usesSecondCompiler("--broker-logs", log.toString()));
     Files.write(log, new byte[3 << 20]);

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.witness;
 
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.List;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.format.internal.TransactionStatus;
 
 /**
@@ -17,15 +17,16 @@ final class FailedAppends {
   /** Returns the other entries of one producer id, which always include the last one. */
   static List<CoordinatorEntry> removedFrom(
       List<CoordinatorEntry> entries, ReadableOffsets readable) {
-    List<CoordinatorEntry> kept = new ArrayList<>(entries.size());
+    BitSet kept = new BitSet();
+    CoordinatorEntry next = null;
     for (int row = entries.size() - 1; row >= 0; row--) {
       CoordinatorEntry entry = entries.get(row);
-      if (kept.isEmpty() || !hasFailed(entry, kept.get(kept.size() - 1), readable)) {
-        kept.add(entry);
+      if (next == null || !hasFailed(entry, next, readable)) {
+        kept.set(row);
+        next = entry;
       }
     }
-    Collections.reverse(kept);
-    return kept;
+    return LazyList.select(entries, kept);
   }
 
   private static boolean hasFailed(

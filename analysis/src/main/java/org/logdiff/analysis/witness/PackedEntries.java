@@ -9,8 +9,8 @@ import org.logdiff.format.internal.TransactionLogRecord.State;
 import org.logdiff.format.pattern.StatePatterns;
 
 /**
- * One producer id's entries in one segment of {@code __transaction_state}. Each takes about 15
- * bytes, where its objects take 500.
+ * One producer id's entries in a stretch of a segment of {@code __transaction_state}. Each takes
+ * about 15 bytes, where its objects take 500.
  *
  * @param patterns those of the whole pass, by their numbers
  */
@@ -25,13 +25,9 @@ record PackedEntries(
   private static final int START = 6;
   private static final int POSITION = 7;
   private static final int LENGTH = 8;
-  private static final int COLUMNS = 9;
+  static final int COLUMNS = 9;
 
-  PackedEntries(TopicPartition log, Path logDir, Path file, List<State> patterns) {
-    this(log, logDir, file, patterns, new PackedRows(COLUMNS));
-  }
-
-  void add(SegmentCursor batch, RecordCursor record, int pattern, State state) {
+  static long[] rowOf(SegmentCursor batch, RecordCursor record, int pattern, State state) {
     long[] row = new long[COLUMNS];
     row[OFFSET] = record.offset();
     row[LEADER_EPOCH] = batch.partitionLeaderEpoch();
@@ -42,7 +38,7 @@ record PackedEntries(
     row[START] = state.startTimestampMs();
     row[POSITION] = batch.position();
     row[LENGTH] = batch.length();
-    rows.add(row);
+    return row;
   }
 
   CoordinatorEntry entryAt(PackedRows.Reader row, boolean isReplicated, List<Sighting> sightings) {

@@ -1,10 +1,8 @@
 package org.logdiff.analysis.witness;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Rows of numbers that change little from one row to the next, in one or two bytes for each number.
@@ -61,15 +59,10 @@ final class PackedRows {
     openRows = 0;
   }
 
-  /**
-   * Makes the rows readable, after the last of them.
-   *
-   * @param known the blocks of other rows, which are shared if they are equal
-   */
-  void finish(Map<ByteBuffer, byte[]> known) {
+  /** Makes the rows readable, after the last of them. */
+  void finish() {
     closeBlock();
     open = null;
-    blocks.replaceAll(block -> known.computeIfAbsent(ByteBuffer.wrap(block), any -> block));
   }
 
   /** A reader that stands on the first row whose first column is at least a key. */

@@ -12,6 +12,8 @@ import org.logdiff.format.layout.SegmentFiles;
 
 /** Streams the records of an internal topic's log; holds one batch at a time. */
 final class RecordWalk {
+  static final String DISAPPEARED = "disappeared while the log was being read";
+
   private final EvidenceView view;
   private final SegmentCursor spans = new SegmentCursor();
   private final RecordCursor records = new RecordCursor();
@@ -29,7 +31,7 @@ final class RecordWalk {
     for (SegmentFiles segment : segments) {
       Optional<ReadOnlyFile> log = segment.log().open(view);
       if (log.isEmpty()) {
-        if (!visitor.trouble(segment.log().path(), 0, "disappeared while the log was being read")) {
+        if (!visitor.trouble(segment.log().path(), 0, DISAPPEARED)) {
           return;
         }
         continue;
@@ -46,6 +48,17 @@ final class RecordWalk {
   /** Walks one file whose offsets begin anywhere. */
   void walk(ReadOnlyFile file) throws IOException {
     spans.openUnnamed(file);
+    drain(file);
+  }
+
+  /** Walks a segment from a batch on, which has at least the expected offset. */
+  void walk(ReadOnlyFile file, long baseOffset, long position, long expectedOffset)
+      throws IOException {
+    if (position == 0) {
+      spans.open(file, baseOffset);
+    } else {
+      spans.open(file, baseOffset, position, file.sizeBytes(), expectedOffset);
+    }
     drain(file);
   }
 

@@ -28,8 +28,12 @@ record StateLog(
     Set<Path> whole,
     Map<String, Long> lastOffsets,
     StateCoverage coverage) {
-  /** Merges copies; of one whose leader died with an unreplicated tail that tail is left out. */
-  static StateLog merge(List<StateLogCopy> copies) {
+  /**
+   * Merges copies; of one whose leader died with an unreplicated tail that tail is left out.
+   *
+   * @param transactionalIds those of the kept entries
+   */
+  static StateLog merge(List<StateLogCopy> copies, Set<String> transactionalIds) {
     LogLineage authority =
         LogLineage.authority(copies.stream().map(StateLogCopy::lineage).toList());
     long highWatermark =
@@ -39,7 +43,7 @@ record StateLog(
     Map<String, Long> lastOffsets = new HashMap<>();
     for (StateLogCopy copy : copies) {
       long end = copy.lineage().agreesUpTo(authority);
-      copy.lastOffsets()
+      copy.lastOffsetsOf(transactionalIds)
           .forEach((id, offset) -> lastOffsets.merge(id, offset < end ? offset : -1, Math::max));
       copy.entries()
           .forEach(
@@ -48,7 +52,7 @@ record StateLog(
                     sources.computeIfAbsent(id, any -> new ArrayList<>(3));
                 segments.forEach(each -> own.add(new MergedEntries.Source(each, end)));
               });
-      ranges.addAll(copy.readable().within(0, end - 1, Integer.MAX_VALUE));
+      copy.readable().forEach(each -> ranges.addAll(each.within(0, end - 1, Integer.MAX_VALUE)));
     }
     Set<Path> whole = whole(copies, authority);
     return new StateLog(

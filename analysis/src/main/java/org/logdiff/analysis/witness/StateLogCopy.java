@@ -6,39 +6,38 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.RecordCursor;
-import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.pattern.StatePatterns;
+import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
  * One broker's copy of a partition of {@code __transaction_state}: its entries about the producer
  * ids that a pass wants, and which offsets it has a readable record at.
  */
-final class StateLogCopy implements RecordVisitor {
+final class StateLogCopy {
 
   /** Notes about one copy; more say nothing new. */
   private static final int NOTE_LIMIT = 10;
 
   private final TopicPartition partition;
   private final LogDirectory logDir;
-  private final StatePass pass;
+  private final List<TransactionLogRecord.State> patterns;
   private final List<NotExamined> notes;
-  private final OffsetRanges readable = OffsetRanges.firstOf(Integer.MAX_VALUE);
+  private final List<StateStretch> stretches = new ArrayList<>();
   private final Map<Long, List<PackedEntries>> entries = new HashMap<>();
   private OptionalLong highWatermark = OptionalLong.empty();
   private LogLineage lineage = new LogLineage(LeaderEpochs.NONE, 0);
@@ -48,30 +47,62 @@ final class StateLogCopy implements RecordVisitor {
   private Optional<StateCoverage.Checkpoint> checkpoint = Optional.empty();
   private int noted;
 
-  /** By each transactional id that has an entry here, the offset of its last record of any kind. */
-  private final Map<String, Long> lastOffsets = new HashMap<>();
+  private Optional<OffsetCheckpoint> stored = Optional.empty();
+
+  /** Null once the copy has failed, and then none of its entries counts. */
+  private PartitionDirectory directory;
 
   StateLogCopy(
-      TopicPartition partition, LogDirectory logDir, StatePass pass, List<NotExamined> notes) {
+      TopicPartition partition,
+      LogDirectory logDir,
+      List<TransactionLogRecord.State> patterns,
+      List<NotExamined> notes) {
     this.partition = partition;
     this.logDir = logDir;
-    this.pass = pass;
+    this.patterns = patterns;
     this.notes = notes;
   }
 
-  /** Reads the copy. What cannot be read is noted and is not among the readable offsets. */
-  void read(HighWatermarks highWatermarks) {
-    Path path = logDir.path().resolve(partition.toString());
+  /** Reads what must be known before the segments are read. */
+  void open(HighWatermarks highWatermarks) {
     try {
-      PartitionDirectory directory = PartitionDirectory.list(logDir.view(), path).orElse(null);
+      directory = PartitionDirectory.list(logDir.view(), path()).orElse(null);
       if (directory == null) {
-        note(Shown.path(path), "disappeared while the log was being read");
+        note(Shown.path(path()), RecordWalk.DISAPPEARED);
         return;
       }
-      Optional<OffsetCheckpoint> stored = highWatermarks.of(logDir);
+      stored = highWatermarks.of(logDir);
       highWatermark = stored.map(all -> all.offset(partition)).orElse(OptionalLong.empty());
       FetchedReplica.in(directory).ifPresent(this::fetched);
-      new RecordWalk(directory.view(), this).walk(directory.segments());
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  List<SegmentFiles> segments() {
+    return directory == null ? List.of() : directory.segments();
+  }
+
+  /** Takes the next stretch, which lies in one of its files. */
+  void add(StateStretch stretch, Path file) {
+    stretches.add(stretch);
+    logEndOffset = Math.max(logEndOffset, stretch.endOffset());
+    currentAsOfMs = Math.max(currentAsOfMs, stretch.lastMs());
+    stretch
+        .rowsByProducer()
+        .forEach(
+            (id, rows) ->
+                entries
+                    .computeIfAbsent(id, any -> new ArrayList<>(1))
+                    .add(new PackedEntries(partition, logDir.path(), file, patterns, rows)));
+  }
+
+  /** Reads the leader epochs last, so that they cover all batches of a running broker. */
+  void finish() {
+    if (directory == null) {
+      return;
+    }
+    try {
       LeaderEpochs epochs = epochs(directory);
       lineage = new LogLineage(epochs, logEndOffset);
       if (stored.isPresent() && highWatermark.isPresent()) {
@@ -82,7 +113,7 @@ final class StateLogCopy implements RecordVisitor {
                     nodeId.orElse(-1), epochs.latest().orElse(-1), stored.get()));
       }
     } catch (IOException e) {
-      note(Shown.path(path), "cannot be read: " + Shown.message(e));
+      fail(e);
     }
   }
 
@@ -100,66 +131,16 @@ final class StateLogCopy implements RecordVisitor {
     return directory.leaderEpochs().value().map(LeaderEpochs::of).orElse(LeaderEpochs.NONE);
   }
 
-  @Override
-  public void batch(SegmentCursor batch) {
-    logEndOffset = Math.max(logEndOffset, batch.nextOffset());
-    currentAsOfMs = Math.max(currentAsOfMs, batch.maxTimestamp());
-    if (batch.isControl()) {
-      readable.add(batch.baseOffset(), batch.lastOffset());
-    }
+  private Path path() {
+    return logDir.path().resolve(partition.toString());
   }
 
-  @Override
-  public void record(SegmentCursor batch, RecordCursor record) {
-    if (pass.read(batch, record, this) || readTombstone(batch, record)) {
-      readable.add(record.offset(), record.offset());
-    }
+  void fail(IOException why) {
+    directory = null;
+    note(Shown.path(path()), "cannot be read: " + Shown.message(why));
   }
 
-  /** False, with a note, for any other record. */
-  private boolean readTombstone(SegmentCursor batch, RecordCursor record) {
-    TransactionLogRecord decoded = StatePatterns.decodeWhole(record).orElse(null);
-    if (decoded instanceof TransactionLogRecord.Tombstone tombstone) {
-      noteRecordOf(tombstone.transactionalId(), record.offset(), false);
-      return true;
-    }
-    note(
-        at(batch),
-        "record at offset "
-            + record.offset()
-            + (decoded == null
-                ? " is damaged"
-                : " was written by a newer Kafka: " + Shown.foreign(decoded.toString())));
-    return false;
-  }
-
-  /** A record that is not kept still replaces the kept entries of its transactional id. */
-  void noteRecordOf(String transactionalId, long offset, boolean isKept) {
-    if (isKept || lastOffsets.containsKey(transactionalId)) {
-      lastOffsets.put(transactionalId, offset);
-    }
-  }
-
-  /** Where a producer id's entries of the current segment are kept. */
-  PackedEntries entriesFor(long producerId, Path file) {
-    List<PackedEntries> segments = entries.computeIfAbsent(producerId, any -> new ArrayList<>(1));
-    if (segments.isEmpty() || !Objects.equals(segments.get(segments.size() - 1).file(), file)) {
-      segments.add(new PackedEntries(partition, logDir.path(), file, pass.patterns()));
-    }
-    return segments.get(segments.size() - 1);
-  }
-
-  @Override
-  public boolean trouble(Path file, long position, String why) {
-    note(Shown.path(file) + " at byte " + position, why);
-    return true;
-  }
-
-  private static String at(SegmentCursor batch) {
-    return Shown.path(batch.file().path()) + " at byte " + batch.position();
-  }
-
-  private void note(String what, String why) {
+  void note(String what, String why) {
     if (noted++ < NOTE_LIMIT) {
       notes.add(new NotExamined(null, what, why, false));
     }
@@ -190,13 +171,17 @@ final class StateLogCopy implements RecordVisitor {
     return checkpoint;
   }
 
-  Map<String, Long> lastOffsets() {
+  /** For some transactional ids, the offset of the last record of any kind. */
+  Map<String, Long> lastOffsetsOf(Set<String> transactionalIds) {
+    Map<String, Long> lastOffsets = new HashMap<>();
+    stretches.forEach(each -> lastOffsets.putAll(each.lastOffsets()));
+    lastOffsets.keySet().retainAll(transactionalIds);
     return lastOffsets;
   }
 
   /** The offsets at which a record was read, or that belong to a control batch. */
-  OffsetRanges readable() {
-    return readable;
+  Stream<OffsetRanges> readable() {
+    return stretches.stream().map(StateStretch::readable);
   }
 
   LogLineage lineage() {

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.witness;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +23,8 @@ import org.logdiff.format.privacy.Shown;
  * producers becomes a suspect. Serves several threads.
  */
 final class StatePartition {
-  /** Up to so many entries in all copies, a second pass would save no memory worth its time. */
-  static final int FEW_ENTRIES = 3_000;
+  /** Up to so many entries, a second pass would save no memory worth its time. */
+  private static final int FEW_ENTRIES = 1_000;
 
   /** Keeping the entries of so many producer ids is taken to cost as much as one more pass. */
   private static final int PRODUCERS_PER_PASS = 10_000;
@@ -66,15 +64,18 @@ final class StatePartition {
   }
 
   private StateLog read(StatePass pass) {
-    List<StateLogCopy> copies = new ArrayList<>();
-    Map<ByteBuffer, byte[]> blocks = new HashMap<>();
-    for (LogDirectory logDir : logDirs) {
-      StateLogCopy copy = new StateLogCopy(partition, logDir, pass, notes);
-      copy.read(highWatermarks);
-      copy.entries().values().forEach(all -> all.forEach(each -> each.rows().finish(blocks)));
-      copies.add(copy);
-    }
-    return StateLog.merge(copies);
+    List<StateLogCopy> copies =
+        logDirs.stream()
+            .map(each -> new StateLogCopy(partition, each, pass.patterns(), notes))
+            .toList();
+    copies.forEach(copy -> copy.open(highWatermarks));
+    StateSegments.readAll(logDirs.get(0).view(), pass, copies);
+    copies.forEach(StateLogCopy::finish);
+    return StateLog.merge(
+        copies,
+        pass.patterns().stream()
+            .map(TransactionLogRecord.State::transactionalId)
+            .collect(Collectors.toSet()));
   }
 
   /**

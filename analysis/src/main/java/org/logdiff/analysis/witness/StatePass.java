@@ -34,7 +34,7 @@ final class StatePass {
 
   /**
    * @param observer gets the states of all producers
-   * @param room for so many entries in all copies; if more are wanted, only their index is made
+   * @param room for so many entries; if more are wanted, only their index is made
    */
   StatePass(LongPredicate isWanted, Consumer<State> observer, long room) {
     this.isWanted = isWanted;
@@ -42,26 +42,26 @@ final class StatePass {
     this.room = room;
   }
 
-  /** Has a copy keep what is wanted of a record; false unless the record is an intact state. */
-  boolean read(SegmentCursor batch, RecordCursor record, StateLogCopy copy) {
+  /**
+   * Adds a state to the rows of its producer, if that one is wanted.
+   *
+   * @return its transactional id; null unless the record is an intact state
+   */
+  String readState(SegmentCursor batch, RecordCursor record, Map<Long, PackedRows> rows) {
     Pattern pattern = reader.read(record);
     if (pattern == null) {
-      return false;
+      return null;
     }
     State state = reader.stateOf(pattern.state());
     observer.accept(state);
-    if (hasKeptAll()) {
-      boolean isKept = pattern.number() >= 0;
-      if (isKept) {
-        room--;
-        for (long producerId : wantedIdsOf(state)) {
-          copy.entriesFor(producerId, batch.file().path())
-              .add(batch, record, pattern.number(), state);
-        }
+    if (pattern.number() >= 0 && hasKeptAll()) {
+      room--;
+      for (long producerId : wantedIdsOf(state)) {
+        rows.computeIfAbsent(producerId, any -> new PackedRows(PackedEntries.COLUMNS))
+            .add(PackedEntries.rowOf(batch, record, pattern.number(), state));
       }
-      copy.noteRecordOf(state.transactionalId(), record.offset(), isKept);
     }
-    return true;
+    return state.transactionalId();
   }
 
   private Pattern study(State pattern) {

@@ -64,7 +64,7 @@ public final class TransactionCoordinatorLog {
   /**
    * The same, for a caller that wants a summary of all other producers from the same pass.
    *
-   * @param observer gets every state, one copy of a partition after the other
+   * @param observer gets every state at least once, one segment after the other
    */
   public static TransactionCoordinatorLog read(
       List<Path> logDirs, LongPredicate isAskedFor, Consumer<TransactionLogRecord.State> observer) {
