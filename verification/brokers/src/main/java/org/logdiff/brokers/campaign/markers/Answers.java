@@ -16,7 +16,11 @@ import org.logdiff.brokers.campaign.Tally;
  * @param logs by the partition's name
  */
 record Answers(
-    Path history, Variety variety, Map<String, TrueLog> logs, Questions questions, Tally tally) {
+    Path history, Told told, Map<String, TrueLog> logs, Questions questions, Tally tally) {
+
+  Variety variety() {
+    return told.variety();
+  }
 
   void judgeCopy(Copy copy) throws Exception {
     new AgreementJudge(copy.in(history), List.of(Variety.VICTIM, Variety.PARTNER), questions, tally)
@@ -39,14 +43,14 @@ record Answers(
         questions.ask(copy + "-" + command + "-" + evidence, words, history, List.of());
     for (Map.Entry<String, TrueLog> log : logs.entrySet()) {
       String partition = log.getKey();
-      if (evidence.withholdsMetadata() && variety.replicas().get(partition).size() == 1) {
+      if (evidence.withholdsMetadata() && variety().replicas().get(partition).size() == 1) {
         // The comparison cannot know that this is the only replica, and lists it as not examined.
         continue;
       }
       PartitionJudge judge =
           new PartitionJudge(
               log.getValue(),
-              Shown.of(history, variety, copy, evidence, partition),
+              Shown.of(history, told, copy, evidence, partition),
               Said.about(partition, answer));
       for (PartitionJudge.Ruling ruling : judge.rulings()) {
         tally.add(

@@ -21,6 +21,7 @@ final class Application implements Callable<Void> {
   private final Applications all;
   private final SplittableRandom random;
   private int transactions;
+  private int usedIds;
   private volatile boolean isIdle;
 
   Application(Variety.Habits habits, Applications all) {
@@ -47,16 +48,25 @@ final class Application implements Callable<Void> {
   }
 
   private void runInstance() throws ReflectiveOperationException, InterruptedException {
-    try (Client client = all.connect(habits)) {
+    try (Client client = all.connect(habits, transactionalId())) {
       client.init();
       while (awaitWork()) {
         transact(client);
+        if (habits.usesIdsOnce()) {
+          usedIds++;
+          return;
+        }
       }
     } catch (ExecutionException | TimeoutException | RuntimeException e) {
       // The two releases share no class of exceptions.
       all.note(habits.id() + " gives up in transaction " + transactions + ": " + e);
       Thread.sleep(1000);
     }
+  }
+
+  /** After a failure, the same id is initialized again, which aborts its transaction. */
+  private String transactionalId() {
+    return habits.usesIdsOnce() ? habits.id() + "-" + usedIds : habits.id();
   }
 
   private boolean awaitWork() throws InterruptedException {
@@ -71,7 +81,7 @@ final class Application implements Callable<Void> {
   private void transact(Client client)
       throws ExecutionException, TimeoutException, InterruptedException {
     transactions++;
-    String name = habits.id() + "#" + transactions;
+    String name = transactionalId() + "#" + transactions;
     // Kafka commits nothing unless the producer asks for it.
     all.tell(name, Ending.ABORT);
     client.begin();
@@ -80,6 +90,10 @@ final class Application implements Callable<Void> {
       registerOnly(client);
     } else {
       write(client, name);
+      if (habits.sendsOffsets()) {
+        TopicPartition input = Variety.partition(habits.partitions().get(0));
+        client.sendOffset(habits.id(), input.topic(), input.partition(), 0);
+      }
       holdOpen();
       if (random.nextInt(8) == 0) {
         write(client, name);

@@ -53,12 +53,16 @@ final class Applications implements AutoCloseable {
     phase = next;
   }
 
-  /** Returns after so many transactions for each producer on average, while they go on. */
-  void work(int transactions) throws Exception {
+  void awaitIdle() throws Exception {
     Waiting.until(
         "the producers are ready",
         Server.WAIT_MS,
         () -> started.keySet().stream().allMatch(Application::isIdle));
+  }
+
+  /** Returns after so many transactions for each producer on average, while they go on. */
+  void work(int transactions) throws Exception {
+    awaitIdle();
     long aim =
         told.size()
             + transactions * started.values().stream().filter(each -> !each.isDone()).count();
@@ -83,12 +87,13 @@ final class Applications implements AutoCloseable {
     nodes.note(event);
   }
 
-  Client connect(Variety.Habits habits) throws ReflectiveOperationException {
+  Client connect(Variety.Habits habits, String transactionalId)
+      throws ReflectiveOperationException {
     ClassLoader loader = habits.isOldClient() ? oldClients : Client.class.getClassLoader();
     Thread.currentThread().setContextClassLoader(loader);
     Map<String, Object> settings = new HashMap<>();
     settings.put("bootstrap.servers", nodes.bootstrapServers());
-    settings.put("transactional.id", habits.id());
+    settings.put("transactional.id", transactionalId);
     // The history ends only when the coordinator has aborted what a dead producer left open.
     settings.put(
         "transaction.timeout.ms",

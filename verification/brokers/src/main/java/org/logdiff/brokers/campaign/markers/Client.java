@@ -10,6 +10,9 @@ public interface Client extends AutoCloseable {
 
   Future<?> send(String topic, int partition, long timestampMs, String key, String value);
 
+  /** Adds an offset of a group to the transaction. */
+  void sendOffset(String group, String topic, int partition, long offset);
+
   void commit();
 
   void abort();

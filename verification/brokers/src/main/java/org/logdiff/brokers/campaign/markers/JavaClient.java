@@ -3,8 +3,11 @@ package org.logdiff.brokers.campaign.markers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Kafka's producer, of the release that this class's loader has. */
@@ -28,6 +31,14 @@ public final class JavaClient implements Client {
   @Override
   public Future<?> send(String topic, int partition, long timestampMs, String key, String value) {
     return producer.send(new ProducerRecord<>(topic, partition, timestampMs, key, value));
+  }
+
+  @Override
+  @SuppressWarnings("removal") // only a consumer has another way to the group's metadata
+  public void sendOffset(String group, String topic, int partition, long offset) {
+    producer.sendOffsetsToTransaction(
+        Map.of(new TopicPartition(topic, partition), new OffsetAndMetadata(offset)),
+        new ConsumerGroupMetadata(group));
   }
 
   @Override

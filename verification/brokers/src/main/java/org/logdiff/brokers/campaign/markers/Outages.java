@@ -65,6 +65,10 @@ record Outages(Path directory, Variety variety, Nodes nodes, Applications applic
     nodes.awaitOnly(Cluster.BROKERS);
     createTopic(
         Nodes.COORDINATORS, Nodes.COORDINATOR_REPLICAS, Map.of("cleanup.policy", "compact"));
+    createTopic(
+        "__consumer_offsets",
+        Map.of(0, List.of(SURVIVOR, PARTNER)),
+        Map.of("cleanup.policy", "compact"));
     for (String topic : Variety.TOPICS) {
       Map<Integer, List<Integer>> replicas = new TreeMap<>();
       variety
@@ -106,6 +110,9 @@ record Outages(Path directory, Variety variety, Nodes nodes, Applications applic
         .forEach(applications::start);
     if (outage == 0) {
       applications.work(3);
+      if (variety.timesOutAppends()) {
+        timeOutAppends();
+      }
       applications.enter(Applications.Phase.PAUSED);
       nodes.node(PARTNER).stop();
       nodes.awaitOnly(List.of(SURVIVOR, VICTIM));
@@ -128,6 +135,23 @@ record Outages(Path directory, Variety variety, Nodes nodes, Applications applic
       nodes.node(VICTIM).start();
     }
     nodes.awaitOnly(running().toList());
+  }
+
+  /**
+   * A frozen follower holds up the coordinators' appends: first whichever are under way, and then
+   * those that begin a transaction.
+   */
+  private void timeOutAppends() throws Exception {
+    for (int round = 0; round < 2; round++) {
+      nodes.note("the coordinators' appends time out");
+      nodes.node(PARTNER).freeze();
+      applications.enter(Applications.Phase.WORKING);
+      Thread.sleep(Variety.SHORT_TIMEOUT_MS + 1500);
+      nodes.node(PARTNER).signal("CONT");
+      applications.enter(Applications.Phase.PAUSED);
+      nodes.awaitOnly(Cluster.BROKERS);
+      applications.awaitIdle();
+    }
   }
 
   private Stream<Integer> running() {

@@ -47,12 +47,10 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
               ? Optional.of(Outcome.FALSE_OUTCOME_LISTED)
               : Optional.empty();
       case OPEN ->
-          wasTruncated(claim, named)
-              ? Optional.empty()
-              : Optional.of(
-                  claim.offsets().isEmpty()
-                      ? ofLossWithoutRecords(claim, named)
-                      : ofEnding(claim, named));
+          Optional.of(
+              claim.offsets().isEmpty()
+                  ? ofLossWithoutRecords(claim, named)
+                  : ofOpen(claim, named));
       case LOST, HARMLESS ->
           Optional.of(
               claim.offsets().isEmpty() || named.isEmpty()
@@ -62,10 +60,13 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
   }
 
   /** A killed leader can have an unreplicated tail, whose offsets later records have taken. */
-  private boolean wasTruncated(Claim claim, List<TrueRecord> named) {
-    return !shown.isAtRest()
-        && !claim.offsets().isEmpty()
-        && named.stream().noneMatch(each -> each.offset() == claim.offsets().get(0).first());
+  private Outcome ofOpen(Claim claim, List<TrueRecord> named) {
+    List<TrueRecord> tail = shown.truncated().stream().filter(claim::names).toList();
+    long tailOffset = tail.stream().mapToLong(TrueRecord::offset).min().orElse(Long.MAX_VALUE);
+    List<TrueRecord> inCopy =
+        Stream.concat(named.stream().filter(each -> each.offset() < tailOffset), tail.stream())
+            .toList();
+    return inCopy.isEmpty() ? Outcome.FALSE_OFFSETS_STATED : ofEnding(claim, inCopy);
   }
 
   private Outcome ofLoss(Claim claim, List<TrueRecord> named) {

@@ -83,7 +83,7 @@ public final class RandomTransactions {
     DataFiles.delete(history.resolve(folder));
     return new Answers(
         history,
-        told.variety(),
+        told,
         TrueLogs.read(history, told),
         new Questions(logdiff, history.resolve(folder)),
         tally);

@@ -3,6 +3,7 @@ package org.logdiff.brokers.campaign.markers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
@@ -10,10 +11,16 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  *
  * @param offsets of the records and markers that the segments still have, also below the log start
  * @param hasCoordinators whether all coordinators' logs were given, with every entry
+ * @param truncated the records of the copy that a later leader did not have
  */
-record Shown(BitSet offsets, boolean isAtRest, boolean hasCoordinators, boolean hasTextLogs) {
+record Shown(
+    BitSet offsets,
+    boolean isAtRest,
+    boolean hasCoordinators,
+    boolean hasTextLogs,
+    List<TrueRecord> truncated) {
 
-  static Shown of(Path history, Variety variety, Copy copy, Evidence evidence, String partition)
+  static Shown of(Path history, Told told, Copy copy, Evidence evidence, String partition)
       throws IOException {
 
     BitSet offsets = new BitSet();
@@ -23,8 +30,10 @@ record Shown(BitSet offsets, boolean isAtRest, boolean hasCoordinators, boolean 
     return new Shown(
         offsets,
         copy.isAtRest(),
-        evidence.hasAllCoordinators() && !(copy == Copy.CLEANED && variety.compactsCoordinators()),
-        evidence == Evidence.WITH_TEXT_LOGS);
+        evidence.hasAllCoordinators()
+            && !(copy == Copy.CLEANED && told.variety().compactsCoordinators()),
+        evidence == Evidence.WITH_TEXT_LOGS,
+        copy.isAtRest() ? List.of() : TrueLogs.truncated(history, told, copy, partition));
   }
 
   /** Whether logdiff must report this wrong record. */

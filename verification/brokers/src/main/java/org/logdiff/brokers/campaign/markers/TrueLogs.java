@@ -20,6 +20,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.logdiff.brokers.campaign.FailedCommits;
 import org.logdiff.brokers.campaign.LogFiles;
 import org.logdiff.brokers.campaign.Questions;
+import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.DataFiles;
 
 /** Reads the settled copy with Kafka's own classes, and looks up each record's transaction. */
@@ -55,6 +56,30 @@ final class TrueLogs {
   /** The victim has a replica of every partition. */
   static List<RecordBatch> batches(Path copy, String partition) throws IOException {
     return LogFiles.batches(Questions.logDir(copy, Variety.VICTIM).resolve(partition));
+  }
+
+  /** The records of an earlier copy whose batches the settled log lacks. */
+  static List<TrueRecord> truncated(Path history, Told told, Copy copy, String partition)
+      throws IOException {
+    Map<Long, Integer> leaderEpochs = new HashMap<>();
+    batches(Copy.SETTLED.in(history), partition)
+        .forEach(each -> leaderEpochs.put(each.baseOffset(), each.partitionLeaderEpoch()));
+    TrueLogs reader = new TrueLogs(told);
+    List<TrueRecord> records = new ArrayList<>();
+    for (int broker : Cluster.BROKERS) {
+      Path replica = Questions.logDir(copy.in(history), broker).resolve(partition);
+      if (Files.isDirectory(replica)) {
+        List<RecordBatch> tail =
+            LogFiles.batches(replica).stream()
+                .filter(
+                    each ->
+                        leaderEpochs.getOrDefault(each.baseOffset(), -1)
+                            != each.partitionLeaderEpoch())
+                .toList();
+        records.addAll(reader.log(partition, tail).records());
+      }
+    }
+    return records;
   }
 
   private void readCoordinators(Path copy) throws IOException {

@@ -24,6 +24,7 @@ record Variety(
     Map<Integer, Integer> clocksAheadMs,
     boolean losesDisk,
     boolean compactsCoordinators,
+    boolean timesOutAppends,
     List<Failure> failures,
     Map<String, List<Integer>> replicas,
     List<Habits> producers) {
@@ -37,6 +38,9 @@ record Variety(
   static final int VICTIM = 3;
 
   static final int CONTROLLER = 9;
+
+  /** That of Kafka Streams. A coordinator waits as long for the append of an entry. */
+  static final int SHORT_TIMEOUT_MS = 10_000;
 
   /** The cleaner removes records from this topic, but no markers. */
   static final String COMPACTED = "compacted";
@@ -72,6 +76,7 @@ record Variety(
    * @param id the transactional id
    * @param timestampsAheadMs how far the records' timestamps are from the true time
    * @param firstOutage the index of the failure before which the producer begins
+   * @param usesIdsOnce whether each transaction has a transactional id of its own, as in Flink
    */
   record Habits(
       String id,
@@ -83,6 +88,8 @@ record Variety(
       long timestampsAheadMs,
       Reaction reaction,
       int firstOutage,
+      boolean sendsOffsets,
+      boolean usesIdsOnce,
       long seed) {}
 
   static Variety draw(long seed) {
@@ -121,6 +128,7 @@ record Variety(
         clocks,
         random.nextInt(3) == 0,
         seed % 4 >= 2,
+        seed % 3 != 0,
         failures,
         replicas,
         producers);
@@ -142,13 +150,15 @@ record Variety(
         random.nextInt(3) > 0,
         partitions,
         intervalMs,
-        intervalMs == 60_000 || random.nextBoolean() ? 600_000 : 10_000,
+        intervalMs == 60_000 || random.nextBoolean() ? 600_000 : SHORT_TIMEOUT_MS,
         oneOf(random, List.of(0, 20, 50)),
         oneOf(
             random,
             List.of(0L, 0L, Duration.ofDays(-3).toMillis(), Duration.ofMinutes(20).toMillis())),
         oneOf(random, List.of(Reaction.values())),
         random.nextInt(2),
+        random.nextInt(4) == 0,
+        intervalMs >= 1500 && random.nextBoolean(),
         random.nextLong());
   }
 

@@ -75,6 +75,28 @@ class PartitionJudgeTest {
         judge(List.of(stuck(0, Ending.COMMIT), stuck(1, Ending.ABORT)), plan("commit")).get(0));
   }
 
+  @Test
+  void anOpenTailIsJudgedByTheRecordsThatTheCopyHad() throws IOException {
+    String json =
+        """
+    {"blocked": [{"partition": "foo-0", "open": [{"producerId": 7, "offsets": [1, 2], "outcome": "abort"}]}]}
+    """;
+    assertEquals(List.of(Outcome.FALSE_OUTCOME_STATED), judge(HIDDEN, withTail(), json));
+    assertEquals(
+        List.of(Outcome.FALSE_OUTCOME_STATED),
+        judge(HIDDEN, withTail(stuck(1, Ending.COMMIT)), json));
+    assertEquals(
+        List.of(Outcome.TRUE_OUTCOME_STATED),
+        judge(HIDDEN, withTail(stuck(1, Ending.ABORT)), json));
+    assertEquals(
+        List.of(Outcome.FALSE_OFFSETS_STATED),
+        judge(HIDDEN, withTail(), json.replace("1, 2", "8, 9")));
+  }
+
+  private static Shown withTail(TrueRecord... truncated) {
+    return new Shown(new BitSet(), false, true, false, List.of(truncated));
+  }
+
   private static TrueRecord stuck(long offset, Ending told) {
     return new TrueRecord(
         offset, 7, "a#" + offset, told, Ending.UNKNOWN, TrueRecord.NO_MARKER, true, false);
@@ -100,12 +122,16 @@ class PartitionJudgeTest {
   private static List<Outcome> judge(List<TrueRecord> records, String json) throws IOException {
     BitSet offsets = new BitSet();
     offsets.set(0, 5);
+    return judge(records, new Shown(offsets, true, true, false, List.of()), json);
+  }
+
+  private static List<Outcome> judge(List<TrueRecord> records, Shown shown, String json)
+      throws IOException {
     Said said =
         Said.about(
             "foo-0",
             new Questions.Answer(Path.of("answer.json"), new ObjectMapper().readTree(json)));
-    return new PartitionJudge(
-            new TrueLog(records, true), new Shown(offsets, true, true, false), said)
+    return new PartitionJudge(new TrueLog(records, true), shown, said)
         .rulings().stream().map(PartitionJudge.Ruling::outcome).toList();
   }
 }
