@@ -6,9 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.InternalEntries;
 import org.logdiff.analysis.model.ModelRecord;
+import org.logdiff.analysis.model.Outcome;
+import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -25,7 +28,6 @@ final class KeyOwner {
   private final List<DisputedKey> saved;
   private final Set<String> harms;
   private boolean hasWritten;
-  private boolean waitsForTransaction;
 
   KeyOwner(
       RunningCluster cluster,
@@ -71,11 +73,6 @@ final class KeyOwner {
     return hasWritten;
   }
 
-  /** The script then stops, and is to be run again when the transaction has ended. */
-  boolean waitsForTransaction() {
-    return waitsForTransaction;
-  }
-
   /** The brokers that had every key as the owner decides it. */
   Set<Integer> serving() {
     Set<Integer> brokers = new TreeSet<>(cluster.replicas());
@@ -101,20 +98,12 @@ final class KeyOwner {
   void write(boolean isDecided, boolean skipsKeysWrittenSince) {
     hasWritten = true;
     Set<ModelRecord> values = savedValues();
-    List<ModelRecord> log = cluster.aftermath().replica(cluster.leader()).records();
+    if (skipsKeysWrittenSince) {
+      awaitTransactions();
+    }
     for (DisputedKey key : saved) {
       String text = text(key.key());
-      long end = key.partition().disputes().endOffset();
-      if (skipsKeysWrittenSince
-          && log.stream().anyMatch(record -> record.offset() >= end && text.equals(record.key()))) {
-        long stableOffset = cluster.aftermath().replica(cluster.leader()).lastStableOffset();
-        waitsForTransaction |=
-            log.stream()
-                .noneMatch(
-                    record ->
-                        end <= record.offset()
-                            && record.offset() < stableOffset
-                            && text.equals(record.key()));
+      if (skipsKeysWrittenSince && isWrittenSince(key)) {
         continue;
       }
       Optional<ModelRecord> truth = living(text);
@@ -136,6 +125,32 @@ final class KeyOwner {
       }
       cluster.write(text, chosen.map(ModelRecord::value).orElse(null));
     }
+  }
+
+  /**
+   * The script stops at a key with a later record above the last stable offset, and is run again
+   * when the transactions have ended. The log's length chooses their outcome.
+   */
+  private void awaitTransactions() {
+    ReplicaState leader = cluster.aftermath().replica(cluster.leader());
+    if (saved.stream()
+        .flatMap(this::laterRecords)
+        .anyMatch(record -> record.offset() >= leader.lastStableOffset())) {
+      cluster.endTransactions(leader.logEndOffset() % 2 == 0 ? Outcome.COMMIT : Outcome.ABORT);
+    }
+  }
+
+  private boolean isWrittenSince(DisputedKey key) {
+    ModelRecord latest = cluster.trueRecords().get(text(key.key()));
+    return latest != null && latest.offset() >= key.partition().disputes().endOffset();
+  }
+
+  private Stream<ModelRecord> laterRecords(DisputedKey key) {
+    return cluster.aftermath().replica(cluster.leader()).records().stream()
+        .filter(
+            record ->
+                record.offset() >= key.partition().disputes().endOffset()
+                    && text(key.key()).equals(record.key()));
   }
 
   private boolean isInEvidence(ModelRecord record) {

@@ -79,7 +79,7 @@ final class Operator {
   private boolean areCopiesSaved;
   private final RealLife life;
   private KeyOwner owner;
-  private boolean isWritePostponed;
+
   private boolean areKeysDecided;
   private boolean isRepairedBySample;
   private boolean areAskedKeysDeleted;
@@ -131,11 +131,6 @@ final class Operator {
 
   boolean shouldAskedKeyExist() {
     return shouldAskedKeyExist;
-  }
-
-  /** Whether a write that the repair needs is left to a later run. */
-  boolean waitsForTransaction() {
-    return isWritePostponed;
   }
 
   /** What happens between the comparison and the first step. */
@@ -199,7 +194,7 @@ final class Operator {
         && !owner.serving().containsAll(nodes(target.sources()))
         && bringAllBack()) {
       owner.write(true, true);
-      isWritePostponed = owner.waitsForTransaction();
+
       // The write has taken the place of these rebuilds, so its result is judged.
       refusals.removeIf(each -> each.endsWith(Precondition.SOURCE_HAS_DECIDED_KEYS.id()));
     }
@@ -324,10 +319,7 @@ final class Operator {
       case DECIDE_KEYS, ASK_ABOUT_APPLICATIONS ->
           areKeysDecided = mishap != Mishap.OWNER_DOES_NOT_ANSWER;
       case ASK_ABOUT_ENTRIES -> askAboutEntries(target);
-      case WRITE_KEYS -> {
-        writeKeys(target);
-        isWritePostponed = owner.waitsForTransaction();
-      }
+      case WRITE_KEYS -> writeKeys(target);
       case WRITE_FOR_CONSUMERS -> {
         if (isAskedToWrite && !owner.hasWritten()) {
           writeKeys(target);

@@ -160,7 +160,6 @@ final class RepairCheck {
       problems.add("it cannot be carried out: " + operator.refusals().get(0));
     } else if (isDecided
         && !isRepairLeftOut
-        && !operator.waitsForTransaction()
         && has(ClusterAction.COMPARE)
         && mishap != Operator.Mishap.OTHER_CLUSTER
         && cluster.isr().equals(cluster.replicas())) {

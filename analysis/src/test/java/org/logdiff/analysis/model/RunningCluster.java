@@ -34,6 +34,13 @@ public final class RunningCluster {
     apply(new Event.Append("", List.of(new Write(key, value)), Codec.NONE));
   }
 
+  /** Each producer ends the transaction that it is running. */
+  public void endTransactions(Outcome outcome) {
+    aftermath().transactions().stream()
+        .filter(ModelTransaction::isOpen)
+        .forEach(each -> apply(new Event.End(each.producer(), outcome)));
+  }
+
   public void elect(int nodeId) {
     evenOutLogEnds();
     apply(new Event.Elect(nodeId));
