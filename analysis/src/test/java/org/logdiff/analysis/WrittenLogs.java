@@ -29,7 +29,7 @@ import org.logdiff.analysis.model.Witnessed;
  * Kafka 3.9 on ZooKeeper. {@code BrokerLogsOracleTest} holds these words against real brokers. A
  * seed chooses each broker's time zone and clock error, the rotation, and the holes.
  */
-final class WrittenLogs {
+public final class WrittenLogs {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss,SSS").withZone(ZoneOffset.UTC);
 
@@ -353,7 +353,7 @@ final class WrittenLogs {
   }
 
   /** Reads files, given by their paths. */
-  static BrokerLogs read(Map<String, String> files) {
+  public static BrokerLogs read(Map<String, String> files) {
     BrokerLogs logs = new BrokerLogs(new LinesInMemory());
     try {
       for (Map.Entry<String, String> file : files.entrySet()) {

@@ -455,6 +455,11 @@ final class FindingActions {
     }
     if (detail.has(Fact.MAY_BE_COMMITTED)) {
       types.add(Note.FIND_OUTCOME);
+      if (detail.has(Fact.ABANDONED)
+          && !detail.has(Fact.MARKER_MAY_BE_ELSEWHERE)
+          && !detail.has(Fact.MARKER_WAS_WRITTEN)) {
+        types.add(Note.RELEASE_CONSUMERS);
+      }
     }
     boolean isOnlyWay =
         assessment.isCompared()

@@ -374,7 +374,9 @@ public enum Provision {
               .or(target -> !target.sources().isEmpty());
       case REBUILD_DIVERGED_REPLICA ->
           finding(each -> each.detail().has(Detail.Fact.SURVIVES_TRUNCATION));
-      case RELEASE_BY_OUTCOME -> finding(each -> each.kind() != FindingKind.LOST_ABORT_MARKER);
+      case RELEASE_BY_OUTCOME ->
+          finding(each -> each.kind() != FindingKind.LOST_ABORT_MARKER)
+              .or(target -> !target.openTransactions().isEmpty());
       case STOP_CONSUMERS_BEFORE_START ->
           partition(each -> !each.facts().command().aboutToStart().isEmpty());
       case REPLACE_TRANSACTIONAL_ID ->

@@ -3,11 +3,13 @@ package org.logdiff.analysis.transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.witness.alignment.AlignmentBudget;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.format.TopicPartition;
 
 /** What the transaction coordinator's log says of a producer's transaction. */
 public interface CoordinatorWord {
@@ -47,6 +49,28 @@ public interface CoordinatorWord {
   default Optional<Ended> ended(long producerId, short dataEpoch, long lastTimestamp) {
     return Optional.empty();
   }
+
+  /**
+   * What other partitions have of the records that a producer wrote at the same time as some data.
+   *
+   * @param endMs about when the transaction ended, by a broker's clock
+   * @param partitions that are worth reading; none for those of the same topic
+   */
+  default List<Neighbour> neighboursOf(
+      long producerId, ProducerBatch data, long endMs, Set<TopicPartition> partitions) {
+    return List.of();
+  }
+
+  /**
+   * The marker after those records of another partition whose timestamps are nearest to the data's.
+   * One producer has set all of these timestamps, so no skew matters.
+   *
+   * @param distanceMs between the two ranges of timestamps; negative if they overlap
+   * @param mayReplaceOther whether that partition may have skipped a marker before this one
+   * @param text a clause
+   */
+  record Neighbour(
+      boolean isCommit, long distanceMs, boolean mayReplaceOther, String text, Exhibit exhibit) {}
 
   /** About the transaction whose last data has this producer epoch and this timestamp. */
   record Question(long producerId, short epoch, long lastMs) {}

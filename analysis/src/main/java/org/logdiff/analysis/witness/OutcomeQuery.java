@@ -50,6 +50,9 @@ record OutcomeQuery(
                 asked.changes(),
                 history.isEndKnown() && !mayBeOlderThanData() ? data.lastOffset() : -1)
             .of(data.offsets(), showsProtocol2);
+    if (match.isVetoed()) {
+      return Optional.empty();
+    }
     List<LoggedTransaction> owners = match.owners();
     if (match.isCommit().isPresent()) {
       Basis basis =

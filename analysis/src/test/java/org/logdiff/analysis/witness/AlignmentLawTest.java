@@ -37,6 +37,7 @@ class AlignmentLawTest {
     Set<Long> wrong = new TreeSet<>();
     int[] skipped = new int[2];
     int[] proven = new int[2];
+    int vetoed = 0;
     for (long seed = FIRST_SEED; seed < FIRST_SEED + LIVES; seed++) {
       BusyProducer producer = new BusyProducer(seed);
       for (Map.Entry<BusyProducer.Written, Match> each : producer.matches().entrySet()) {
@@ -48,16 +49,18 @@ class AlignmentLawTest {
           wrong.add(seed);
         }
         if (!truth.hasMarker()) {
+          vetoed += match.isVetoed() ? 1 : 0;
           skipped[producer.isWhole ? 0 : 1]++;
           proven[producer.isWhole ? 0 : 1] += match.isCommit().isPresent() ? 1 : 0;
         }
       }
     }
     String counts =
-        "outcomes of skipped markers: %d of %d proven in whole logs, and %d of %d in cut or compacted ones"
-            .formatted(proven[0], skipped[0], proven[1], skipped[1]);
+        "outcomes of skipped markers: %d of %d proven in whole logs, and %d of %d in cut or compacted ones; %d vetoed"
+            .formatted(proven[0], skipped[0], proven[1], skipped[1], vetoed);
     System.out.println(counts);
     assertEquals(Set.of(), wrong);
+    assertTrue(vetoed < 0.02 * (proven[0] + proven[1]), counts);
     assertTrue(proven[0] > 0.8 * skipped[0] && proven[1] > 0.3 * skipped[1], counts);
   }
 

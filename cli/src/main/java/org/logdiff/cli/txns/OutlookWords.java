@@ -123,7 +123,9 @@ final class OutlookWords {
       case MARKER_LOST_ON_ALL_REPLICAS ->
           NO
               + "the transaction has ended, and no replica has its marker."
-              + (outlook.isCommitted() == null ? " It may have been committed." : outcome(outlook))
+              + (outlook.isCommitted() == null
+                  ? " It may have been committed." + outlook.testimony().inWords()
+                  : outcome(outlook))
               + (outlook.hasLaterData()
                   ? " The producer's later records are of another transaction."
                   : "");
@@ -140,7 +142,8 @@ final class OutlookWords {
               + outcome(outlook);
       case MAY_BE_COMMITTED ->
           NO
-              + "the coordinator has finished this producer's transactions. Either the data came after the last marker, or its own marker was lost, which may have been a COMMIT. The evidence does not show which.";
+              + "the coordinator has finished this producer's transactions. Either the data came after the last marker, or its own marker was lost, which may have been a COMMIT. The evidence does not show which."
+              + outlook.testimony().inWords();
       case MARKER_LOST_EARLIER ->
           NO
               + "the state file shows that the transaction had ended on another replica, so this replica has lost its marker."

@@ -20,7 +20,8 @@ public final class OpenDataNotes {
             partition,
             data.producerId(),
             new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset())),
-            "the data either came after its marker or lost the marker in a change of leader, and only the application's team can know its outcome"));
+            "the data either came after its marker or lost the marker in a change of leader"
+                + outlook.testimony().afterClause()));
   }
 
   /** Nobody who looks at the records can see such a transaction. But it may simply be running. */

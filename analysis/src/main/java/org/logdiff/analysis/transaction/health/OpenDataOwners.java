@@ -123,7 +123,10 @@ final class OpenDataOwners {
   boolean mayBeCommitted() {
     return !log.of(data.producerId()).isEmpty()
         && match().owners().stream()
-            .anyMatch(each -> hasEnded(each) && !Boolean.FALSE.equals(each.isCommit()));
+            .anyMatch(
+                each ->
+                    hasEnded(each)
+                        && (match().isVetoed() || !Boolean.FALSE.equals(each.isCommit())));
   }
 
   /** The entries of the last decided one. */

@@ -5,6 +5,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.Testimony;
 
 /**
  * Whether waiting helps with an open transaction, and why. Times are milliseconds.
@@ -46,7 +47,8 @@ public record Outlook(
     List<ShortIsr> shortIsrs,
     List<LostOnAll> lostOnAll,
     Long completedMs,
-    boolean isYoung) {
+    boolean isYoung,
+    Testimony testimony) {
 
   /** The worst first. */
   public enum Waiting {
@@ -181,7 +183,8 @@ public record Outlook(
         other == reason ? shortIsrs : List.of(),
         other == reason ? lostOnAll : List.of(),
         other == reason ? completedMs : null,
-        isYoung && other == reason);
+        isYoung && other == reason,
+        outcome == null ? testimony : Testimony.NONE);
   }
 
   /**
@@ -223,7 +226,7 @@ public record Outlook(
       case BEGAN_EARLIER ->
           known.with(Fact.MAY_BE_COMMITTED, true).with(Fact.JOINS_LATER_TRANSACTION, true);
       case MAY_BE_COMMITTED ->
-          known
+          stuck
               .with(Fact.MAY_BE_COMMITTED, true)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, !isOnAllReplicas);
       case MARKER_LOST_EARLIER ->

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.Testimony;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
@@ -118,6 +120,7 @@ public final class OutlookJudge {
     this.evidence = evidence;
     this.data = data;
     log = evidence.log();
+    missing = evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
     suspected =
         evidence.lostOnAll().stream()
             .filter(
@@ -125,11 +128,13 @@ public final class OutlookJudge {
                     each.producerId() == data.producerId()
                         && each.isOpen()
                         && evidence.recheck() != Recheck.ENDED)
+            .map(
+                each ->
+                    missing.isEmpty() && each.ifLogIsNewer() != null ? each.ifLogIsNewer() : each)
             .toList();
 
     entry = log.presentEntryOf(data.producerId()).orElse(null);
 
-    missing = evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
     owners =
         new OpenDataOwners(
             log,
@@ -146,7 +151,7 @@ public final class OutlookJudge {
   /** With what another partition of the transaction proves of its end. */
   public Outlook judge(Optional<End> end) {
     Reason reason = reason(end);
-    Boolean onlyOutcome = reason == Reason.FINISHED ? owners.match().isCommit().orElse(null) : null;
+    Boolean onlyOutcome = reason == Reason.FINISHED ? outcomeOfOwners() : null;
     List<LostOnAll> lost =
         suspected.stream()
             .filter(each -> isConfirmed(each, reason))
@@ -169,10 +174,24 @@ public final class OutlookJudge {
             && suspected.stream()
                 .anyMatch(
                     each ->
-                        each.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA
+                        each.proof().testimony().isVetoed()
+                            || each.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA
                             || each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON
                             || each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT);
     return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
+  }
+
+  /** Null if the owners differ, or a witness contradicts them. */
+  private Boolean outcomeOfOwners() {
+    return testimony().isVetoed() ? null : owners.match().isCommit().orElse(null);
+  }
+
+  private Testimony testimony() {
+    return suspected.stream()
+        .map(each -> each.proof().testimony())
+        .filter(each -> !each.equals(Testimony.NONE))
+        .max(Comparator.comparing(Testimony::isVetoed))
+        .orElse(Testimony.NONE);
   }
 
   private boolean isConfirmed(LostOnAll loss, Reason otherwise) {
@@ -520,7 +539,7 @@ public final class OutlookJudge {
       return true;
     }
     if (ENDED.contains(reason)) {
-      return owners.match().isCommit().orElse(null);
+      return outcomeOfOwners();
     }
     // A coordinator stays in Prepare until all partitions have the marker. At the data's own epoch,
     // this partition may have got it before the data.
@@ -530,7 +549,7 @@ public final class OutlookJudge {
                 && owners.isMarkerDue());
     // The next coordinator may lack an entry that is not replicated, and decide otherwise.
     boolean mayBeTruncated = reason == Reason.COORDINATOR_OFFLINE && !entry.isReplicated();
-    return isDecided && !mayBeTruncated ? owners.match().isCommit().orElse(null) : null;
+    return isDecided && !mayBeTruncated ? outcomeOfOwners() : null;
   }
 
   private Outlook outlook(Reason reason, Optional<End> end, List<LostOnAll> lost) {
@@ -560,6 +579,7 @@ public final class OutlookJudge {
         (!listsPartition() || reason == Reason.ENDED_AFTER_COPY)
             && owners.isMarkerLikelyDue()
             && reason != Reason.ENTRY_OLDER;
+    Boolean outcome = lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost);
     return new Outlook(
         data,
         reason,
@@ -572,8 +592,8 @@ public final class OutlookJudge {
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
         known(end.map(End::markerMs).orElse(isOfEnd ? owners.completedMs() : lastEntryMs)),
-        lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost),
-        !isThisOne && owners.mayBeCommitted(),
+        outcome,
+        !isThisOne && (owners.mayBeCommitted() || testimony().isVetoed()),
         isAbandoned(reason),
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
@@ -582,7 +602,8 @@ public final class OutlookJudge {
         shortIsrs(reason),
         lost,
         reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null,
-        isYoung(reason));
+        isYoung(reason),
+        outcome == null ? testimony() : Testimony.NONE);
   }
 
   private boolean isYoung(Reason reason) {

@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.Match;
 
 /**
@@ -18,7 +19,7 @@ final class LateData implements OtherCause {
     if (!isPossible(suspect)) {
       return Verdict.RULED_OUT;
     }
-    if (hasSkippedOwner(suspect)) {
+    if (isUnlikely(suspect)) {
       return Verdict.ruledOutIf(NOT_LATE);
     }
     boolean mayHaveOwner = match.mayBeRemoved() || match.lastDecided().isPresent();
@@ -47,8 +48,34 @@ final class LateData implements OtherCause {
         : !suspect.data().showsProtocol2();
   }
 
+  static boolean isUnlikely(UnmarkedData suspect) {
+    return hasSkippedOwner(suspect) || isOnlyDataOfCommit(suspect);
+  }
+
+  /**
+   * Late data follows its transaction's marker, and a committed transaction has records of its own.
+   * The log has neither before this data, as with a transactional id that is used once.
+   */
+  private static boolean isOnlyDataOfCommit(UnmarkedData suspect) {
+    InterruptedData data = suspect.data();
+    if (!data.isOpen()
+        || !suspect.history().maySkipMarkerOf(data)
+        || !suspect.match().isCommit().orElse(false)
+        || !suspect.isEachOwner(owner -> owner.kind() == LoggedTransaction.Kind.REGISTERED)) {
+      return false;
+    }
+    return data.batches().stream()
+        .filter(each -> each.epoch() == data.epoch())
+        .limit(1)
+        .anyMatch(
+            first ->
+                first.isDataIn(suspect.stretches().get(0).offsets())
+                    && (!first.followsGap()
+                        || new SecondWitnesses(suspect).isCommittedElsewhere()));
+  }
+
   /** Whether a transaction that can have had the data ended without a leader. */
-  static boolean hasSkippedOwner(UnmarkedData suspect) {
+  private static boolean hasSkippedOwner(UnmarkedData suspect) {
     return suspect.match().isComplete()
         && suspect.match().owners().stream().anyMatch(each -> suspect.isSkipped(each, 0));
   }

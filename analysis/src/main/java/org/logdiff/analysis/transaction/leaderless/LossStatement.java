@@ -25,7 +25,7 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
   LostOnAll with(Doubt doubt, Set<String> assumed) {
     InterruptedData data = suspect.data();
     Match match = suspect.match();
-    boolean mayBeLate = LateData.isPossible(suspect) && !LateData.hasSkippedOwner(suspect);
+    boolean mayBeLate = LateData.isPossible(suspect) && !LateData.isUnlikely(suspect);
     Optional<CoordinatorWord.Decision> sibling =
         match.isLogged() || mayBeLate ? Optional.empty() : askSiblings();
     Optional<Boolean> isCommit =
@@ -60,7 +60,8 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
             + (mayBeLate && !data.isOpen()
                 ? " Data that arrived after its own marker is not ruled out."
                 : ""),
-        proof(cause, sibling, assumed));
+        proof(cause, sibling, assumed, testimony(isCommit.isPresent())),
+        null);
   }
 
   private Optional<CoordinatorWord.Decision> askSiblings() {
@@ -84,7 +85,10 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
   }
 
   private LostOnAll.Proof proof(
-      LossCause cause, Optional<CoordinatorWord.Decision> sibling, Set<String> assumed) {
+      LossCause cause,
+      Optional<CoordinatorWord.Decision> sibling,
+      Set<String> assumed,
+      Testimony testimony) {
     Match match = suspect.match();
     List<Exhibit> exhibits = new ArrayList<>(cause.exhibits());
     sibling.ifPresent(each -> exhibits.addAll(each.exhibits()));
@@ -96,17 +100,39 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
           .forEach(entry -> exhibits.addAll(entry.exhibits()));
       assumptions.addAll(match.assumptions());
     }
+    List<Step> steps = new ArrayList<>();
+    steps.add(new Step(Confidence.OBSERVED, logInWords(), null));
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            sibling.map(CoordinatorWord.Decision::text).orElseGet(this::outcomeInWords),
+            null));
+    if (assumed.contains(LateData.NOT_LATE) && match.isCommit().isPresent()) {
+      for (CoordinatorWord.Neighbour each : new SecondWitnesses(suspect).namedNeighbours()) {
+        steps.add(new Step(Confidence.OBSERVED, each.text(), null));
+        exhibits.add(each.exhibit());
+      }
+    }
     return new LostOnAll.Proof(
-        List.of(
-            new Step(Confidence.OBSERVED, logInWords(), null),
-            new Step(
-                Confidence.OBSERVED,
-                sibling.map(CoordinatorWord.Decision::text).orElseGet(this::outcomeInWords),
-                null)),
+        steps,
         assumptions,
         assumed.contains(MarkerCompactedAway.NO_OTHER_REPLICA),
         exhibits,
-        cause.citations());
+        cause.citations(),
+        testimony);
+  }
+
+  private Testimony testimony(boolean isDecided) {
+    return isDecided || !suspect.data().isOpen()
+        ? Testimony.NONE
+        : new Testimony(
+            new SecondWitnesses(suspect).testimony(),
+            suspect.match().isVetoed(),
+            suspect.history().events().isEmpty()
+                && suspect.history().maySkipMarkers()
+                && !suspect.match().isVetoed()
+                && suspect.stretches().get(0).isAtLogEnd()
+                && suspect.match().lastDecided().isPresent());
   }
 
   private List<CoordinatorEntry> entriesOf(LoggedTransaction owner) {
@@ -138,6 +164,10 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
     Match match = suspect.match();
     if (!match.isLogged()) {
       return "no entry in the given partitions of __transaction_state can be matched to just this transaction";
+    }
+    if (match.isVetoed()) {
+      return "the order of the markers suggests one outcome, but other evidence contradicts it: "
+          + String.join("; ", match.vetoes());
     }
     if (match.isCommit().isEmpty()) {
       return "by the order of the markers, the data can belong to any of %d transactions in the coordinator's log, and their outcomes differ"

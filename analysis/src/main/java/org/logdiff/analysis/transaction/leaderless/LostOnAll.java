@@ -25,6 +25,8 @@ import org.logdiff.format.privacy.Shown;
  * @param nextMarker the later marker that has decided the records; null while they are open, and if
  *     it is unknown. Its offset is -1 if it is compacted away too
  * @param cause a sentence
+ * @param ifLogIsNewer what holds instead if the coordinator's log is known to be newer than the
+ *     data; null if the same
  */
 public record LostOnAll(
     long producerId,
@@ -39,7 +41,8 @@ public record LostOnAll(
     Doubt doubt,
     LifeEvent event,
     String cause,
-    Proof proof) {
+    Proof proof,
+    LostOnAll ifLogIsNewer) {
 
   /** What remains to be shown. Of open data, {@code OutlookJudge} may have the evidence. */
   public enum Doubt {
@@ -77,13 +80,22 @@ public record LostOnAll(
       List<String> assumptions,
       boolean assumesNoOtherReplica,
       List<Exhibit> exhibits,
-      List<Detail.Citation> citations) {}
+      List<Detail.Citation> citations,
+      Testimony testimony) {}
 
   public boolean isProven() {
     return doubt == Doubt.NONE;
   }
 
   public LostOnAll withOutcome(Boolean outcome) {
+    return with(outcome, ifLogIsNewer);
+  }
+
+  LostOnAll orIfLogIsNewer(LostOnAll other) {
+    return with(isCommit, other);
+  }
+
+  private LostOnAll with(Boolean outcome, LostOnAll other) {
     return new LostOnAll(
         producerId,
         transactionalId,
@@ -97,7 +109,8 @@ public record LostOnAll(
         doubt,
         event,
         cause,
-        proof);
+        proof,
+        other);
   }
 
   /** Whether the loss that another replica shows is of the same transaction. */
@@ -195,7 +208,8 @@ public record LostOnAll(
               offsets,
               "a transaction ended while the partition may have had no leader (KAFKA-20734), and the producer has gone on since. Consumers wait for the next marker. That marker, also the ABORT at a timeout, can give the earlier records the wrong outcome. Export those offsets now with "
                   + exportOptions()
-                  + ", and run logdiff again after that marker"));
+                  + ", and run logdiff again after that marker"
+                  + proof.testimony().afterClause()));
     }
     if (isOpen() || isProven() || doubt == Doubt.MAY_HAVE_MISSED_MARKER) {
       return Optional.empty();

@@ -28,7 +28,7 @@ import org.logdiff.format.TopicPartition;
  * batch at each offset.
  *
  * @param ends of the replicas that lack the markers
- * @param siblings asked only for an outcome that the coordinator's log no longer has
+ * @param siblings the other partitions of the transactions
  */
 public record LostOnAllJudge(
     TopicPartition partition,
@@ -83,7 +83,7 @@ public record LostOnAllJudge(
         losses.addAll(new SkipsWithoutData(this, data, alignment).find());
       } else {
         transactionsIn(data, alignment).stream()
-            .flatMap(each -> judge(each).stream())
+            .flatMap(each -> judgeEitherWay(each).stream())
             // The gap before retried batches comes first, and may have shown their outcome.
             .filter(
                 loss ->
@@ -159,7 +159,19 @@ public record LostOnAllJudge(
             || Collections.disjoint(Set.copyOf(earlier.owners()), later.owners()));
   }
 
-  private Optional<LostOnAll> judge(UnmarkedData suspect) {
+  /** Of open data, only {@code OutlookJudge} knows whether the coordinator's log is newer. */
+  private Optional<LostOnAll> judgeEitherWay(UnmarkedData suspect) {
+    Match ifNewer = suspect.match().beforeCopy();
+    boolean mayDecide =
+        suspect.data().isOpen() && !suspect.match().isLogged() && ifNewer.isComplete();
+    return judge(suspect)
+        .map(
+            loss ->
+                mayDecide ? loss.orIfLogIsNewer(judge(suspect.with(ifNewer)).orElse(null)) : loss);
+  }
+
+  private Optional<LostOnAll> judge(UnmarkedData aligned) {
+    UnmarkedData suspect = aligned.with(new SecondWitnesses(aligned).match());
     Set<String> assumptions = new LinkedHashSet<>();
     Doubt doubt = Doubt.NONE;
     for (OtherCause cause : OTHER_CAUSES) {

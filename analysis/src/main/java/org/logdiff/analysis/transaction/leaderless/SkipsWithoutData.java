@@ -269,7 +269,8 @@ record SkipsWithoutData(
                     cause.exhibits().stream(),
                     entries.stream().flatMap(each -> each.exhibits().stream()))
                 .toList(),
-            cause.citations());
+            cause.citations(),
+            Testimony.NONE);
     return new LostOnAll(
         gap.producerId(),
         evidence.transactionalIdOf(gap.producerId()),
@@ -283,6 +284,7 @@ record SkipsWithoutData(
         doubt,
         cause.event(),
         cause.sentence(),
-        proof);
+        proof,
+        null);
   }
 }

@@ -27,6 +27,10 @@ record UnmarkedData(
     Match match,
     Match ofFirstStretch) {
 
+  UnmarkedData with(Match other) {
+    return new UnmarkedData(evidence, data, stretches, interrupted, other, ofFirstStretch);
+  }
+
   Stretch last() {
     return stretches.get(stretches.size() - 1);
   }
@@ -133,18 +137,20 @@ record UnmarkedData(
       return false;
     }
     List<Outage> outages = outagesAfterAnyStretch();
-    return match.owners().stream()
-        .filter(
-            owner ->
-                outages.isEmpty()
-                    ? isBetweenMarkers(owner)
-                    : outages.stream()
-                        .anyMatch(
-                            each ->
-                                each.hadNoLeaderAt(owner.completedMs(), Invariant.CLOCKS_APART_MS)))
-        .anyMatch(
-            owner ->
-                owner.times().isComplete() && owner.isCommit() != data.nextMarker().isCommit());
+    return match.isVetoed()
+        || match.owners().stream()
+            .filter(
+                owner ->
+                    outages.isEmpty()
+                        ? isBetweenMarkers(owner)
+                        : outages.stream()
+                            .anyMatch(
+                                each ->
+                                    each.hadNoLeaderAt(
+                                        owner.completedMs(), Invariant.CLOCKS_APART_MS)))
+            .anyMatch(
+                owner ->
+                    owner.times().isComplete() && owner.isCommit() != data.nextMarker().isCommit());
   }
 
   private boolean isBetweenMarkers(LoggedTransaction owner) {

@@ -33,7 +33,7 @@ public record UnmatchedSkips(LostOnAllJudge evidence, List<LostOnAll> losses) {
                         .formatted(
                             Shown.partition(evidence.partition()), UtcTime.of(first.time().ms())),
                     first.place()
-                        + " shows the skip (KAFKA-20734) and its transactional id, but the given __transaction_state has no entry for it. Give the log dirs of all brokers. If those have none, and no operator wrote the marker, ask the application's team to check for stuck consumers and for missing or duplicate records",
+                        + " shows the skip (KAFKA-20734) and its transactional id, but the given __transaction_state does not show which records lack the marker. Give the log dirs of all brokers. If those do not show it either, and no operator wrote the marker, ask the application's team to check for stuck consumers and for missing or duplicate records",
                     true));
   }
 

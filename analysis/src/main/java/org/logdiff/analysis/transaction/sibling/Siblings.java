@@ -20,9 +20,11 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * Asks the other partitions of a transaction. Each new question reads segments, so it is for those
@@ -50,6 +52,30 @@ public final class Siblings {
   private final Traces traces;
   private final Map<Map.Entry<TopicPartition, CoordinatorWord.Question>, Optional<SiblingVerdict>>
       answers = new HashMap<>();
+  private final Map<Data, List<CoordinatorWord.Neighbour>> neighbours = new HashMap<>();
+
+  private record Data(
+      TopicPartition partition,
+      long producerId,
+      ProducerBatch batch,
+      long endMs,
+      Set<TopicPartition> others) {
+    /** A producer snapshot has the timestamp of a record or of a marker. */
+    Traces.Window window() {
+      return new Traces.Window(
+          batch.epoch(),
+          batch.epoch() + 1,
+          Math.min(batch.firstMs(), endMs) - LONGEST_TRANSACTION_MS,
+          Math.max(batch.lastMs(), endMs) + LONGEST_TRANSACTION_MS);
+    }
+
+    /** The records of __consumer_offsets have a broker's timestamps. */
+    boolean isWorthReading(TopicPartition other) {
+      return !other.equals(partition)
+          && InternalTopic.of(other.topic()).isEmpty()
+          && (others.isEmpty() ? other.topic().equals(partition.topic()) : others.contains(other));
+    }
+  }
 
   /**
    * @param logDirs the brokers' names by log dir
@@ -99,6 +125,12 @@ public final class Siblings {
       }
 
       @Override
+      public List<Neighbour> neighboursOf(
+          long producerId, ProducerBatch data, long endMs, Set<TopicPartition> partitions) {
+        return neighbours(new Data(asking, producerId, data, endMs, partitions));
+      }
+
+      @Override
       public boolean mayBeElsewhere(long producerId) {
         synchronized (Siblings.this) {
           return !traces.hasOtherPartitionThan(asking);
@@ -121,6 +153,21 @@ public final class Siblings {
       prepare(asking, open.subList(0, open.size() / 2));
       prepare(asking, open.subList(open.size() / 2, open.size()));
     }
+  }
+
+  /** Each replica of a partition asks the same. */
+  private synchronized List<CoordinatorWord.Neighbour> neighbours(Data data) {
+    return neighbours.computeIfAbsent(
+        data,
+        any -> {
+          NearestTraces nearest = new NearestTraces(data.batch);
+          traces.find(
+              List.of(new Traces.Search(data.producerId, data.window(), nearest)),
+              Set.of(),
+              data::isWorthReading,
+              () -> false);
+          return nearest.neighbours();
+        });
   }
 
   /** Whether a question has been asked, with or without an answer. */

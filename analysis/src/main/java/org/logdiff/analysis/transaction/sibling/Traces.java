@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -99,13 +100,23 @@ final class Traces {
    * @param hasEnough asked before each log
    */
   void find(List<Search> searches, Set<TopicPartition> named, BooleanSupplier hasEnough) {
+    find(searches, named, any -> true, hasEnough);
+  }
+
+  /** The same in only some partitions. */
+  void find(
+      List<Search> searches,
+      Set<TopicPartition> named,
+      Predicate<TopicPartition> among,
+      BooleanSupplier hasEnough) {
     SegmentCursor cursor = new SegmentCursor();
     for (Log log : logs()) {
       if (hasEnough.getAsBoolean()) {
         return;
       }
       try {
-        if (!find(searches, log, named.contains(log.partition), cursor)) {
+        if (among.test(log.partition)
+            && !find(searches, log, named.contains(log.partition), cursor)) {
           note(
               log.broker,
               Shown.partition(log.partition),

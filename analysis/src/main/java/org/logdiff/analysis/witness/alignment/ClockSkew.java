@@ -176,7 +176,7 @@ public record ClockSkew(long leastMs, long mostMs) {
    * A producer that commits has sent all records before. A fenced one may go on until the markers
    * are written.
    */
-  private static long distanceMs(LoggedTransaction transaction, long firstMs, long lastMs) {
+  static long distanceMs(LoggedTransaction transaction, long firstMs, long lastMs) {
     long untilMs =
         Boolean.TRUE.equals(transaction.isCommit())
             ? transaction.decidedMs()

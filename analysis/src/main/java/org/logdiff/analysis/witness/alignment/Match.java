@@ -2,6 +2,7 @@ package org.logdiff.analysis.witness.alignment;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What all alignments together say of some data.
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param mayLastToEnd whether it can have lasted until the producer's next marker, or else the log
  *     end
  * @param isByEpoch whether the data's epoch had only one transaction, under transaction.version=2
+ * @param vetoes clauses about other evidence that contradicts the owners' outcome
  */
 public record Match(
     List<LoggedTransaction> owners,
@@ -19,7 +21,52 @@ public record Match(
     boolean mayGoOn,
     boolean mayLastToEnd,
     boolean isByEpoch,
-    List<String> assumptions) {
+    List<String> assumptions,
+    List<String> vetoes) {
+
+  /** Of data that can belong to any of some transactions, or to none. */
+  static Match anyOf(List<LoggedTransaction> owners) {
+    return new Match(owners, true, true, true, false, List.of(), List.of());
+  }
+
+  public Match vetoedBy(List<String> more) {
+    return new Match(
+        owners,
+        mayBeLate,
+        mayGoOn,
+        mayLastToEnd,
+        isByEpoch,
+        assumptions,
+        Stream.concat(vetoes.stream(), more.stream()).toList());
+  }
+
+  /** With the only owner that other evidence leaves, under some assumptions. */
+  public Match narrowedTo(LoggedTransaction owner, String... assumed) {
+    return new Match(
+        List.of(owner),
+        mayBeLate,
+        mayGoOn,
+        mayLastToEnd,
+        isByEpoch,
+        Stream.concat(assumptions.stream(), Stream.of(assumed)).toList(),
+        vetoes);
+  }
+
+  /** If the copy of the coordinator's log is newer than the data. */
+  public Match beforeCopy() {
+    return new Match(
+        owners.stream().filter(each -> each.kind() != LoggedTransaction.Kind.AFTER_COPY).toList(),
+        mayBeLate,
+        mayGoOn,
+        mayLastToEnd,
+        isByEpoch,
+        assumptions,
+        vetoes);
+  }
+
+  public boolean isVetoed() {
+    return !vetoes.isEmpty();
+  }
 
   /** Of several parts of some data, in order. */
   public static Match ofAll(List<Match> parts) {
@@ -32,12 +79,13 @@ public record Match(
             last.mayGoOn(),
             last.mayLastToEnd(),
             parts.stream().allMatch(Match::isByEpoch),
-            parts.stream().flatMap(each -> each.assumptions().stream()).distinct().toList());
+            parts.stream().flatMap(each -> each.assumptions().stream()).distinct().toList(),
+            parts.stream().flatMap(each -> each.vetoes().stream()).distinct().toList());
   }
 
-  /** The outcome on which all owners agree. */
+  /** The outcome on which all owners agree, unless other evidence contradicts it. */
   public Optional<Boolean> isCommit() {
-    return outcomeOf(owners);
+    return isVetoed() ? Optional.empty() : outcomeOf(owners);
   }
 
   static Optional<Boolean> outcomeOf(List<LoggedTransaction> transactions) {

@@ -93,10 +93,11 @@ public final class TransactionAlignment {
     List<Match> parts =
         IntStream.range(0, batches.size())
             .filter(index -> batches.get(index).isDataIn(offsets))
-            .mapToObj(index -> byEpoch(index, showsProtocol2).orElseGet(() -> byOrder(index)))
+            .mapToObj(
+                index -> byEpoch(index, showsProtocol2).orElseGet(() -> heldAgainstTimes(index)))
             .toList();
     if (parts.isEmpty()) {
-      return new Match(all, true, true, true, false, List.of());
+      return Match.anyOf(all);
     }
     return Match.ofAll(parts);
   }
@@ -104,10 +105,15 @@ public final class TransactionAlignment {
   /** The logged transaction to which all alignments give the batch at an index. */
   public Optional<LoggedTransaction> onlyOwnerOf(int index) {
     if (batches.get(index).isData()) {
-      Match match = byOrder(index);
+      Match match = heldAgainstTimes(index);
       return match.owners().stream()
           .findFirst()
-          .filter(any -> match.owners().size() == 1 && match.isLogged() && !match.mayBeLate());
+          .filter(
+              any ->
+                  match.owners().size() == 1
+                      && match.isLogged()
+                      && !match.mayBeLate()
+                      && !match.isVetoed());
     }
     if (!isAligned() || states.before(index).cardinality() != 1) {
       return Optional.empty();
@@ -149,6 +155,7 @@ public final class TransactionAlignment {
                 untilEnd(index).limit(1).allMatch(mayOwn),
                 untilEnd(index).allMatch(mayOwn),
                 true,
+                List.of(),
                 List.of()))
         : Optional.empty();
   }
@@ -159,11 +166,17 @@ public final class TransactionAlignment {
         .takeWhile(later -> batches.get(later - 1).isData());
   }
 
+  private Match heldAgainstTimes(int index) {
+    Match match = byOrder(index);
+    return match.vetoedBy(
+        new TimeVeto(all, batches, index).against(match.beforeCopy()).stream().toList());
+  }
+
   private Match byOrder(int index) {
     ProducerBatch data = batches.get(index);
     List<LoggedTransaction> ofEpoch = ofEpochs(data.epoch(), data.epoch());
     if (!isAligned()) {
-      return new Match(ofEpoch, true, true, true, false, List.of());
+      return Match.anyOf(ofEpoch);
     }
     BitSet open = states.inside(index);
     BitSet owners = (BitSet) open.clone();
@@ -187,7 +200,8 @@ public final class TransactionAlignment {
             .anyMatch(
                 position -> untilEnd(index).allMatch(later -> states.goesOnTo(later, position))),
         false,
-        assumptions(index, ofEpoch));
+        assumptions(index, ofEpoch),
+        List.of());
   }
 
   private List<String> assumptions(int index, List<LoggedTransaction> ofEpoch) {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.brokerlog.LogTime;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.RecordPoint;
 
@@ -60,6 +61,23 @@ class LeaderHistoryTest {
     LogLine earlier = new LogLine("server.log", 1, 1, new LogTime(1500, true), null);
     LogLine own = new LogLine("server.log", 2, 1, new LogTime(3500, true), null);
     assertEquals(List.of(own), history.withSkips(List.of(earlier, own)).skips());
+  }
+
+  @Test
+  void aLeaderWasCutOffIfItReturnsWithoutRegisteringAgain() {
+    for (BrokerEvent.Kind next : List.of(BrokerEvent.Kind.UNFENCED, BrokerEvent.Kind.REGISTERED)) {
+      LeaderHistory history =
+          new LeaderHistory(
+              List.of(state(0, 1, List.of(1), List.of()), state(1000, -1, List.of(), List.of(1))),
+              5000,
+              true,
+              -1,
+              List.of(),
+              List.of(),
+              node ->
+                  List.of(new BrokerEvent(node, next, new RecordPoint(2000, 2000, false, null))));
+      assertEquals(next == BrokerEvent.Kind.UNFENCED, history.hasOutlivedFencing(0));
+    }
   }
 
   private static long refusesMarkersFromMs(PartitionEvent... events) {

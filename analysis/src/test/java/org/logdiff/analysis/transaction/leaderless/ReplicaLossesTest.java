@@ -44,6 +44,7 @@ class ReplicaLossesTest {
             LostOnAll.Doubt.NONE,
             LifeEvent.NO_LEADER,
             "",
+            null,
             null);
     InterruptedData ended =
         new InterruptedData(

@@ -6,15 +6,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.NoOpRecord;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -39,8 +42,10 @@ final class WrittenBroker {
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
   private final InternalLog states = new InternalLog();
   private final InternalLog otherStates = new InternalLog();
-  private String leaderEpochs = "0\n1\n0 0\n";
+  private final List<String> leaderEpochs = new ArrayList<>(List.of("0 0\n"));
   private int leaderEpoch;
+  private WrittenBroker otherPartition;
+  private double[] leaderlessSeconds;
   private long nextOffset;
   private long nextStateOffset;
   private long cleanedTo;
@@ -175,14 +180,25 @@ final class WrittenBroker {
 
   /** A time without a leader takes a leader epoch of its own. */
   WrittenBroker outage() {
-    leaderEpochs = "0\n2\n0 0\n2 " + nextOffset + "\n";
-    leaderEpoch = 2;
+    leaderEpoch++;
+    return newLeader();
+  }
+
+  /** The same, and a metadata log shows it. */
+  WrittenBroker outage(double fromSeconds, double toSeconds) {
+    leaderlessSeconds = new double[] {fromSeconds, toSeconds};
+    return outage().withMetadataLog();
+  }
+
+  /** The other one's batches are those of foo-1, which all later transactions add too. */
+  WrittenBroker beside(WrittenBroker other) {
+    otherPartition = other;
     return this;
   }
 
   WrittenBroker newLeader() {
-    leaderEpochs = "0\n2\n0 0\n1 " + nextOffset + "\n";
-    leaderEpoch = 1;
+    leaderEpoch++;
+    leaderEpochs.add(leaderEpoch + " " + nextOffset + "\n");
     return this;
   }
 
@@ -224,7 +240,11 @@ final class WrittenBroker {
             (short) -1,
             timeoutMs,
             (byte) status.id(),
-            isEmpty || status.isComplete() ? List.of() : List.of(new TopicPartition("foo", 0)),
+            isEmpty || status.isComplete()
+                ? List.of()
+                : IntStream.range(0, otherPartition == null ? 1 : 2)
+                    .mapToObj(each -> new TopicPartition("foo", each))
+                    .toList(),
             ms(seconds),
             isEmpty ? -1 : ms(startSeconds),
             (short) version,
@@ -234,12 +254,10 @@ final class WrittenBroker {
 
   Path writeTo(Path folder, int nodeId) throws IOException {
     Path logDir = folder.resolve("kafka" + nodeId);
-    Path partition = Files.createDirectories(logDir.resolve("foo-0"));
-    String segment = "0".repeat(20);
-    Files.write(partition.resolve(segment + ".log"), log.toByteArray());
-    Files.write(partition.resolve(segment + ".index"), new byte[0]);
-    Files.write(partition.resolve(segment + ".timeindex"), new byte[0]);
-    Files.writeString(partition.resolve("leader-epoch-checkpoint"), leaderEpochs);
+    writePartition(logDir.resolve("foo-0"));
+    if (otherPartition != null) {
+      otherPartition.writePartition(logDir.resolve("foo-1"));
+    }
     Files.writeString(
         logDir.resolve("meta.properties"),
         "version=1\nnode.id=" + nodeId + "\ncluster.id=afnsffthQmKv3uQLiOjwqA\n");
@@ -262,6 +280,17 @@ final class WrittenBroker {
       metadataLog(nodeId).writeTo(logDir, "__cluster_metadata-0");
     }
     return logDir;
+  }
+
+  private void writePartition(Path partition) throws IOException {
+    Files.createDirectories(partition);
+    String segment = "0".repeat(20);
+    Files.write(partition.resolve(segment + ".log"), log.toByteArray());
+    Files.write(partition.resolve(segment + ".index"), new byte[0]);
+    Files.write(partition.resolve(segment + ".timeindex"), new byte[0]);
+    Files.writeString(
+        partition.resolve("leader-epoch-checkpoint"),
+        "0\n" + leaderEpochs.size() + "\n" + String.join("", leaderEpochs));
   }
 
   private InternalLog metadataLog(int nodeId) {
@@ -299,6 +328,16 @@ final class WrittenBroker {
                 .setPartitionEpoch(0),
             0);
       }
+    }
+    for (int i = 0; leaderlessSeconds != null && i < 2; i++) {
+      metadata.metadata(
+          offset++,
+          ms(leaderlessSeconds[i]),
+          new PartitionChangeRecord()
+              .setTopicId(new Uuid(1, 0))
+              .setPartitionId(0)
+              .setLeader(i == 0 ? -1 : nodeId),
+          0);
     }
     if (!isrs.isEmpty()) {
       metadata.metadata(offset, ms(metadataEndSeconds), new NoOpRecord(), 0);

@@ -1,0 +1,33 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.util.List;
+
+/**
+ * What the evidence has about open data whose outcome it does not prove.
+ *
+ * @param isVetoed whether a witness contradicts the alignment, so that nothing may decide instead
+ * @param needsMetadata whether the times without a leader are unknown, and may decide
+ */
+public record Testimony(List<String> clauses, boolean isVetoed, boolean needsMetadata) {
+  public static final Testimony NONE = new Testimony(List.of(), false, false);
+
+  /** Sentences, each after a space. */
+  public String inWords() {
+    return (clauses.isEmpty()
+            ? ""
+            : (isVetoed
+                    ? " The evidence disagrees about the outcome: "
+                    : " This evidence does not prove the outcome: ")
+                + String.join("; ", clauses)
+                + ".")
+        + (needsMetadata
+            ? " The metadata log may decide. Give whole log dirs, or add --bootstrap-controller for a running cluster."
+            : "");
+  }
+
+  /** The same for the end of a note, which has no full stop. */
+  public String afterClause() {
+    String words = "." + inWords();
+    return words.substring(0, words.length() - 1);
+  }
+}
