@@ -73,8 +73,10 @@ public final class Benchmark {
         options.isCold() ? "cold" : "warm",
         Machine.load());
     List<Program> some = new ArrayList<>(programs.on(replicas));
-    if (workload.isBusy()) { some.addAll(programs.onOnePartition(replicas)); }
-if (workload.hasOutage()) {
+    if (workload.isBusy()) {
+      some.addAll(programs.onOnePartition(replicas));
+    }
+    if (workload.hasOutage()) {
       some.addAll(programs.afterOutage(replicas));
     }
     Map<String, List<Measurement>> results = measure(some, cold);

@@ -45,14 +45,14 @@ record Program(String name, List<String> words, Map<String, String> environment,
   }
 
   /** As this one, with a new path as its last argument, which is removed afterwards. */
-Program withTemporaryTarget(String fileName) {
-String script = "to=$(mktemp -d) && trap 'rm -r \"$to\"' EXIT && \"$@\" \"$to/$0\"";
-List<String> all = new ArrayList<>(List.of("bash", "-c", script, fileName));
-all.addAll(words);
-return new Program(name, all, environment, runs);
-}
+  Program withTemporaryTarget(String fileName) {
+    String script = "to=$(mktemp -d) && trap 'rm -r \"$to\"' EXIT && \"$@\" \"$to/$0\"";
+    List<String> all = new ArrayList<>(List.of("bash", "-c", script, fileName));
+    all.addAll(words);
+    return new Program(name, all, environment, runs);
+  }
 
-/** As this one, run so many times at most. */
+  /** As this one, run so many times at most. */
   Program atMost(int count) {
     return new Program(name, words, environment, count);
   }

@@ -102,22 +102,27 @@ final class Programs {
   }
 
   /** The commands on a tiny partition, whose cost is that of the internal topics. */
-List<Program> onOnePartition(Replicas replicas) {
-String all = replicas.directory().toString();
-String one = replicas.broker(2).toString();
-List<Program> programs = new ArrayList<>();
-for (String command : List.of("compare", "risk", "txns", "check",  "clean")) {
-programs.add(logdiff("foo-0: " + command, command, all, "-p", "foo-0"));
-}
-programs.add(logdiff("foo-0: key", "key", "key-0", all, "-p", "foo-0"));
-for (String command : List.of("usage", "inspect", "export")) {
-programs.add(logdiff("foo-0: " + command, command, one, "-p", "foo-0"));
-}
-programs.add(logdiff("foo-0: collect", "collect", one, "-p", "foo-0", "--to").withTemporaryTarget("slim"));programs.add(logdiff("foo-0: salvage", "salvage", one, "-p", "foo-0", "--out").withTemporaryTarget("foo-0"));
-return programs;
-}
+  List<Program> onOnePartition(Replicas replicas) {
+    String all = replicas.directory().toString();
+    String one = replicas.broker(2).toString();
+    List<Program> programs = new ArrayList<>();
+    for (String command : List.of("compare", "risk", "txns", "check", "clean")) {
+      programs.add(logdiff("foo-0: " + command, command, all, "-p", "foo-0"));
+    }
+    programs.add(logdiff("foo-0: key", "key", "key-0", all, "-p", "foo-0"));
+    for (String command : List.of("usage", "inspect", "export")) {
+      programs.add(logdiff("foo-0: " + command, command, one, "-p", "foo-0"));
+    }
+    programs.add(
+        logdiff("foo-0: collect", "collect", one, "-p", "foo-0", "--to")
+            .withTemporaryTarget("slim"));
+    programs.add(
+        logdiff("foo-0: salvage", "salvage", one, "-p", "foo-0", "--out")
+            .withTemporaryTarget("foo-0"));
+    return programs;
+  }
 
-/** What is measured besides where broker 2 of three has missed an outage. */
+  /** What is measured besides where broker 2 of three has missed an outage. */
   List<Program> afterOutage(Replicas replicas) {
     String[] brokers = replicas.brokers().stream().map(Path::toString).toArray(String[]::new);
     return List.of(

@@ -82,12 +82,18 @@ enum Workload {
       "--shape cluster"),
 
   /** The scale is that of the entries in each partition of the coordinators' topics. */
-BUSY(210_000, "a tiny topic beside 500 producers and groups, and a week's metadata log", "--shape busy"),
+  BUSY(
+      210_000,
+      "a tiny topic beside 500 producers and groups, and a week's metadata log",
+      "--shape busy"),
 
-/** The worst case too, because every producer is a suspect in foo-1. */
-BUSY_BROKEN(BUSY.count, "as busy, with a skipped ABORT in foo-0, and a running transaction of each producer in foo-1", "--shape busy-broken --partitions 2"),
+  /** The worst case too, because every producer is a suspect in foo-1. */
+  BUSY_BROKEN(
+      BUSY.count,
+      "as busy, with a skipped ABORT in foo-0, and a running transaction of each producer in foo-1",
+      "--shape busy-broken --partitions 2"),
 
-/** (10) The incident that logdiff is for. */
+  /** (10) The incident that logdiff is for. */
   OUTAGE(
       2_000_000,
       "one of three replicas missed the tombstones of 500,000 of 5,000,000 keys, in 50 partitions",
@@ -175,9 +181,11 @@ BUSY_BROKEN(BUSY.count, "as busy, with a skipped ABORT in foo-0, and a running t
     return compareTo(OUTAGE) >= 0;
   }
 
-  boolean isBusy() { return this == BUSY || this == BUSY_BROKEN; }
+  boolean isBusy() {
+    return this == BUSY || this == BUSY_BROKEN;
+  }
 
-static Workload named(String name) {
+  static Workload named(String name) {
     return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
