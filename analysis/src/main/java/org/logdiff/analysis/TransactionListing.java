@@ -304,8 +304,9 @@ public final class TransactionListing {
       Outlooks.Judged judged, TransactionCoordinatorLog log) {
     Outlook outlook = judged.outlook();
     OpenData data = outlook.data();
-    return log.of(data.producerId()).stream()
-        .reduce((earlier, later) -> later)
+    return Optional.of(log.of(data.producerId()))
+        .filter(all -> !all.isEmpty())
+        .map(all -> all.get(all.size() - 1))
         .map(
             last ->
                 new CoordinatorStatement(

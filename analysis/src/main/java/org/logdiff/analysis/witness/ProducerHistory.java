@@ -69,6 +69,23 @@ record ProducerHistory(
         new AtomicReference<>());
   }
 
+  /** The same history, for questions about another partition. */
+  ProducerHistory withOwnSequence() {
+    return new ProducerHistory(
+        producerId,
+        entries,
+        transactions,
+        byDataEpoch,
+        epochEnds,
+        readable,
+        isEndKnown,
+        isRetired,
+        outdatedEntries,
+        currentAsOfMs,
+        isConsistent,
+        new AtomicReference<>());
+  }
+
   List<LoggedTransaction> sequenceIn(TopicPartition partition) {
     return latestSequence
         .updateAndGet(

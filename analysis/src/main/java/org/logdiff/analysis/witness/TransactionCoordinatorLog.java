@@ -1,12 +1,10 @@
 package org.logdiff.analysis.witness;
 
-import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -39,11 +37,11 @@ public final class TransactionCoordinatorLog {
 
   private final StateTopic topic;
 
-  /** The histories that were asked for so far, as long as the heap has room for them. */
-  private final Map<Long, SoftReference<ProducerHistory>> histories = new ConcurrentHashMap<>();
+  private final KeptHistories histories;
 
-  private TransactionCoordinatorLog(StateTopic topic) {
+  private TransactionCoordinatorLog(StateTopic topic, KeptHistories histories) {
     this.topic = topic;
+    this.histories = histories;
   }
 
   /**
@@ -93,8 +91,8 @@ public final class TransactionCoordinatorLog {
       LongPredicate isAskedFor,
       IntFunction<Consumer<TransactionLogRecord.State>> observers,
       int threads) {
-    return new TransactionCoordinatorLog(
-        new StateTopic(view, logDirs, isAskedFor, observers, threads));
+    StateTopic topic = new StateTopic(view, logDirs, isAskedFor, observers, threads);
+    return new TransactionCoordinatorLog(topic, new KeptHistories(topic::historyOf));
   }
 
   /** Reads what log dirs say of all producer ids, several partitions of the topic at once. */
@@ -110,22 +108,17 @@ public final class TransactionCoordinatorLog {
   }
 
   /**
-   * The same log, for a caller that asks about some producers and then drops the log. A producer's
-   * history is built at the first question, and takes memory as long as the object that was asked.
+   * The same log, for a caller that asks about one partition and then drops the log. Such callers
+   * share the producers' histories, and each keeps the sequences of its own partition.
    */
   public TransactionCoordinatorLog forOneTask() {
-    return new TransactionCoordinatorLog(topic);
+    return new TransactionCoordinatorLog(
+        topic, new KeptHistories(id -> histories.of(id).map(ProducerHistory::withOwnSequence)));
   }
 
   /** Null if no entry is left. */
   private ProducerHistory history(long producerId) {
-    SoftReference<ProducerHistory> kept = histories.get(producerId);
-    ProducerHistory history = kept == null ? null : kept.get();
-    if (history == null) {
-      history = topic.historyOf(producerId).orElse(null);
-      histories.put(producerId, new SoftReference<>(history));
-    }
-    return history;
+    return histories.of(producerId).orElse(null);
   }
 
   /** What was not read, and why. */
