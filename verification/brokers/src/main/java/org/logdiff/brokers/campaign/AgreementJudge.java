@@ -17,8 +17,8 @@ import org.logdiff.brokers.cluster.EvidenceCopy;
 
 /**
  * Holds logdiff's answers about one copy against each other, and so needs no truth. The comparison
- * is never greener than {@code start} or {@code check}, and whole log dirs never tell less than
- * their partition directories.
+ * is never greener than {@code start}, {@code check} or {@code txns}, and whole log dirs never tell
+ * less than their partition directories.
  *
  * @param returned the brokers that had come back from an outage when the copy was made
  */
@@ -36,6 +36,7 @@ public record AgreementJudge(
             .toList();
     Questions.Answer whole = ask(name + "-whole", all.stream());
     againstCheck(whole, ask(name + "-check", all.stream(), "check"));
+    againstTxns(whole, ask(name + "-txns", all.stream(), "txns"));
     for (int broker : stopped) {
       Path own = Questions.logDir(copies, broker);
       againstStart(
@@ -78,6 +79,16 @@ public record AgreementJudge(
           check.file(),
           each.getKey(),
           greenness(each.getValue(), faulty.contains(each.getKey())));
+    }
+  }
+
+  private void againstTxns(Questions.Answer comparison, Questions.Answer txns) throws IOException {
+    for (String partition : partitions(comparison).keySet()) {
+      tally.add(
+          "the comparison against txns",
+          txns.file(),
+          partition,
+          new TransactionAgreement(partition, comparison, txns).outcome());
     }
   }
 
@@ -182,7 +193,7 @@ public record AgreementJudge(
         .anyMatch(Set.of("unclean-election", "last-known-leader-elected")::contains);
   }
 
-  private static Stream<JsonNode> errors(JsonNode partition) {
+  static Stream<JsonNode> errors(JsonNode partition) {
     return partition
         .path("findings")
         .valueStream()

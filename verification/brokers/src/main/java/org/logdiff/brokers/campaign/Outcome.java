@@ -38,6 +38,8 @@ public enum Outcome {
 
   NO_GREENER(false),
   GREENER_THAN_ANOTHER_COMMAND(true),
+  TXNS_GREENER_THAN_THE_COMPARISON(true),
+  OPPOSITE_MARKERS_ADVISED(true),
   NO_WEAKER(false),
 
   /** A probable cause is no longer the likeliest, because the metadata log supports its rival. */
