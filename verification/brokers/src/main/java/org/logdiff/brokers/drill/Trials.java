@@ -3,6 +3,7 @@ package org.logdiff.brokers.drill;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.brokers.campaign.RandomHistories;
+import org.logdiff.brokers.campaign.healthy.HealthyCluster;
 import org.logdiff.brokers.campaign.markers.RandomTransactions;
 import org.logdiff.brokers.trial.AbortTrial;
 import org.logdiff.brokers.trial.AccidentTrial;
@@ -54,6 +55,11 @@ final class Trials {
               "[play] [answers] [repairs] SEED...",
               "draws producers, clocks and outages, and holds each stated outcome and planned marker against what the producers were told",
               RandomTransactions::main),
+          new Trial(
+              "healthy",
+              "[play] [answers] [WORD...]",
+              "takes evidence from a healthy, busy cluster in each way of the manual, and fails on any alarm",
+              HealthyCluster::main),
           new Trial(
               "repair",
               "[4.4.0] [3.9.1]",

@@ -1,0 +1,72 @@
+package org.logdiff.brokers.campaign.healthy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * One answer of logdiff, and what is wrong with it.
+ *
+ * @param words the command and its arguments
+ */
+record Run(Evidence evidence, List<String> words, int status, String text, JsonNode json) {
+  static final String CONTROLLER = "--bootstrap-controller";
+
+  /** A loss can be stated without any error, on the screen alone. */
+  private static final Pattern LOSS =
+      Pattern.compile(
+          "(?i)committed records are missing|has the committed offsets|would (lose|destroy) records|is lost if");
+
+  private static final Pattern HARMFUL_STEP =
+      Pattern.compile(
+          "rebuild-.*|(abort|commit)-transaction|write-.*|copy-log-tails|elect-complete-replica|salvage");
+
+  String command() {
+    return words.get(0);
+  }
+
+  List<String> faults() {
+    if (evidence.truth() == Evidence.Truth.LOSS) {
+      // The status of txns says nothing about the records.
+      return status == 1 || status == 3 || command().equals("txns")
+          ? List.of()
+          : List.of("misses the loss");
+    }
+    List<String> faults = new ArrayList<>();
+    if (json.findValuesAsText("severity").contains("error")
+        || !json.path("lostMarkers").isEmpty()
+        || LOSS.matcher(text.replaceAll("\\s+", " ")).find()) {
+      faults.add("states a loss");
+    }
+    if (json.path("blocked").findValuesAsText("waiting").contains("does-not-help")) {
+      faults.add("calls a transaction stuck");
+    }
+    json.at("/plan/steps").findValuesAsText("type").stream()
+        .filter(type -> type.equals("stop") || HARMFUL_STEP.matcher(type).matches())
+        .distinct()
+        .forEach(type -> faults.add("plans " + type));
+    if (status != 0 && !mayStayOpen()) {
+      faults.add("has a needless status");
+    }
+    return faults;
+  }
+
+  /** Whether the first step is a run that settles the question. */
+  boolean asksForController() {
+    return status == 3
+        && words.contains(Runs.FETCHED)
+        && !words.contains(CONTROLLER)
+        && command().equals("start")
+        && json.at("/plan/steps/0").toString().contains(CONTROLLER);
+  }
+
+  private boolean mayStayOpen() {
+    boolean startsRunningBroker = command().equals("start") && evidence.stopped() == Evidence.NONE;
+    return status == (command().equals("txns") ? 2 : 3)
+        && !json.isMissingNode()
+        && (evidence.truth() == Evidence.Truth.INCOMPLETE
+            || startsRunningBroker
+            || asksForController());
+  }
+}
