@@ -284,10 +284,7 @@ public final class ClusterComparison {
   private Map<TopicPartition, NotExamined> offline() {
 
     return new OfflinePartitions(
-            witnesses.metadata(),
-            request.config(),
-            resolver.given().nodeIds(),
-            sources.values().stream().flatMap(List::stream).map(ReplicaSource::logDir))
+            witnesses.metadata(), request.config(), resolver.given().nodeIds(), witnesses.copies())
         .among(
             resolver
                 .scope()

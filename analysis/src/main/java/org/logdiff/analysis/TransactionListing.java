@@ -26,7 +26,6 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Fates;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.OpenData;
@@ -52,6 +51,7 @@ import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -230,7 +230,9 @@ public final class TransactionListing {
             .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE));
     ReplicaFacts facts =
         pass.finish(
-            new CopyTimes(view, choice.logDirs()).inSyncUntilMs(replica, held, metadata), held);
+            new BrokerCopies(view, choice.logDirs(), () -> metadata)
+                .inSyncUntilMs(replica, held, metadata),
+            held);
     LeaderHistory history = LeaderHistory.of(metadata, held, List.of(choice.source()));
     Outlooks outlooks =
         new Outlooks(

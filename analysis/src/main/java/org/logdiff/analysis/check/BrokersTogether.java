@@ -2,6 +2,8 @@ package org.logdiff.analysis.check;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -35,21 +38,50 @@ final class BrokersTogether {
   private final BrokerNames names;
   private final Map<Path, String> namesByLogDir = new LinkedHashMap<>();
   private final List<ReplicaJob> replicas = new ArrayList<>();
-  private final List<ClusterMetadataLog> ownMetadata = new ArrayList<>();
+  private final List<CheckTargets.Broker> brokers;
+  private final List<ClusterMetadataLog> ownMetadata;
+  private final BrokerCopies copies;
 
-  BrokersTogether(EvidenceView view, CheckRequest request, BrokerNames names) {
+  /**
+   * @param ownMetadata each broker's own copy
+   */
+  BrokersTogether(
+      EvidenceView view,
+      CheckRequest request,
+      BrokerNames names,
+      List<CheckTargets.Broker> brokers,
+      List<ClusterMetadataLog> ownMetadata) {
     this.view = view;
     this.request = request;
     this.names = names;
+    this.brokers = brokers;
+    this.ownMetadata = ownMetadata;
+    brokers.forEach(
+        broker ->
+            broker.paths().forEach(logDir -> namesByLogDir.putIfAbsent(logDir, broker.name())));
+    ClusterMetadataLog latest =
+        Collections.max(ownMetadata, Comparator.comparingLong(ClusterMetadataLog::endOffset));
+    copies = new BrokerCopies(view, logDirs(), () -> latest);
   }
 
-  /**
-   * @param checked the broker's replicas, after their check
-   */
-  void add(CheckTargets.Broker broker, ClusterMetadataLog metadata, List<ReplicaJob> checked) {
-    broker.paths().forEach(logDir -> namesByLogDir.putIfAbsent(logDir, broker.name()));
-    replicas.addAll(checked);
-    ownMetadata.add(metadata);
+  boolean has(CheckTargets.Broker broker) {
+    return brokers.contains(broker);
+  }
+
+  CheckTargets.Broker first() {
+    return brokers.get(0);
+  }
+
+  ClusterMetadataLog metadataOf(CheckTargets.Broker broker) {
+    return ownMetadata.get(brokers.indexOf(broker));
+  }
+
+  BrokerCopies copies() {
+    return copies;
+  }
+
+  void add(List<ReplicaJob> jobs) {
+    replicas.addAll(jobs);
   }
 
   /** Gives each finding to the first replica of its partition of {@code __consumer_offsets}. */
@@ -108,7 +140,7 @@ final class BrokersTogether {
     boolean isAlone = ownMetadata.size() == 1;
     ClusterMetadataLog metadata =
         metadataOf(sound.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
-    StoppedBrokers stopped = new StoppedBrokers(view, namesByLogDir, metadata);
+    StoppedBrokers stopped = new StoppedBrokers(view, namesByLogDir, metadata, copies);
     List<NotExamined> notes = new ArrayList<>();
     for (TopicPartition partition : sound) {
       (isAlone ? stopped.ofPlacement(partition) : stopped.violationsIn(partition))

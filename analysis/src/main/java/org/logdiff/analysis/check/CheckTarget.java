@@ -15,10 +15,9 @@ import org.logdiff.format.layout.LogFileName;
 /**
  * A replica to be checked, or one file of it.
  *
- * @param stored what the log dir's checkpoints say of it
  * @param file of the partition directory, if only that was asked for
  */
-record CheckTarget(ReplicaSource source, StoredOffsets stored, Optional<Path> file) {
+record CheckTarget(ReplicaSource source, Optional<Path> file) {
 
   boolean isWhole() {
     return file.isEmpty();

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -300,18 +299,7 @@ final class CheckTargets {
             .filter(meta -> meta.nodeId().isPresent())
             .ifPresent(meta -> nodeId = Optional.of(meta.nodeId().getAsInt()));
       }
-      targets.add(
-          new CheckTarget(
-              new ReplicaSource(name, files, directory, partition),
-              stored(files, partition),
-              file));
-    }
-
-    private static StoredOffsets stored(LogDir files, TopicPartition partition) {
-      return new StoredOffsets(
-          files.path(),
-          files.logStartOffsets().map(c -> c.offset(partition)).orElse(OptionalLong.empty()),
-          files.isInUse());
+      targets.add(new CheckTarget(new ReplicaSource(name, files, directory, partition), file));
     }
   }
 }

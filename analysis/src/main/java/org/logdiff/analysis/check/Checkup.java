@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Assessment;
@@ -178,17 +179,18 @@ public final class Checkup {
     CheckTargets targets = new CheckTargets(view, request, names, notes, failures);
     targets.resolve();
     List<CheckedLogDir> logDirs = new ArrayList<>();
+    List<BrokersTogether> together = byCluster(targets.brokers());
     List<BrokerJob> jobs =
         targets.brokers().stream()
             .map(
                 broker ->
-                    BrokerJob.of(
-                        view,
+                    jobOf(
                         broker,
                         logDirsBeside(broker, targets.brokers()),
-                        request,
-                        names,
-                        progress))
+                        together.stream()
+                            .filter(each -> each.has(broker))
+                            .findFirst()
+                            .orElseThrow()))
             .toList();
     WorkThreads.workOff(
         jobs.stream().flatMap(job -> job.replicas().stream()).toList(),
@@ -196,7 +198,7 @@ public final class Checkup {
         ReplicaJob::run);
     List<CheckedPartition> partitions = new ArrayList<>();
     ClusterIds clusters = new ClusterIds();
-    List<BrokersTogether> together = byCluster(jobs);
+    together.removeIf(brokers -> clusterIdOf(brokers.first()).isEmpty());
     together.forEach(BrokersTogether::withdrawEndedLosses);
     together.forEach(BrokersTogether::addMisplacedGroups);
     for (BrokerJob job : jobs) {
@@ -259,24 +261,34 @@ public final class Checkup {
   }
 
   /** Brokers of several clusters, and several copies of one broker, may be checked at once. */
-  private List<BrokersTogether> byCluster(List<BrokerJob> jobs) {
-    Map<String, List<BrokerJob>> byCluster = new LinkedHashMap<>();
-    jobs.forEach(
-        job ->
-            clusterIdOf(job.broker())
-                .ifPresent(id -> byCluster.computeIfAbsent(id, any -> new ArrayList<>()).add(job)));
+  private List<BrokersTogether> byCluster(List<CheckTargets.Broker> brokers) {
+    Map<Optional<String>, List<CheckTargets.Broker>> byCluster =
+        brokers.stream()
+            .collect(
+                Collectors.groupingBy(this::clusterIdOf, LinkedHashMap::new, Collectors.toList()));
     List<BrokersTogether> found = new ArrayList<>();
-    for (List<BrokerJob> cluster : byCluster.values()) {
-      boolean hasCopies =
-          cluster.stream().map(job -> job.broker().nodeId()).distinct().count() < cluster.size();
-      for (List<BrokerJob> group :
-          hasCopies ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
-        BrokersTogether together = new BrokersTogether(view, request, names);
-        group.forEach(job -> together.add(job.broker(), job.metadata(), job.replicas()));
-        found.add(together);
-      }
-    }
+    byCluster.forEach(
+        (id, cluster) -> {
+          boolean areApart =
+              id.isEmpty()
+                  || cluster.stream().map(CheckTargets.Broker::nodeId).distinct().count()
+                      < cluster.size();
+          for (List<CheckTargets.Broker> group :
+              areApart ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
+            found.add(
+                new BrokersTogether(
+                    view, request, names, group, group.stream().map(this::metadataOf).toList()));
+          }
+        });
     return found;
+  }
+
+  private ClusterMetadataLog metadataOf(CheckTargets.Broker broker) {
+    return ClusterMetadataLog.readMatching(
+        view,
+        broker.paths(),
+        isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
+        request.config().isMigrating());
   }
 
   /** The check of a log dir reports why it cannot be listed. */
@@ -357,35 +369,22 @@ public final class Checkup {
       CheckTargets.Broker broker,
       ClusterMetadataLog metadata,
       Coordinator coordinator,
-      List<ReplicaJob> replicas) {
+      List<ReplicaJob> replicas) {}
 
-    static BrokerJob of(
-        EvidenceView view,
-        CheckTargets.Broker broker,
-        List<Path> others,
-        CheckRequest request,
-        BrokerNames names,
-        Progress progress) {
-      ClusterMetadataLog metadata =
-          ClusterMetadataLog.readMatching(
-              view,
-              broker.paths(),
-              isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
-              request.config().isMigrating());
-      Coordinator coordinator = new Coordinator(view, broker.paths(), others, names);
-      Optional<BrokerAccount> account =
-          Optional.of(accountOf(view, broker, metadata, request).beside(others));
-      return new BrokerJob(
-          broker,
-          metadata,
-          coordinator,
-          broker.targets().stream()
-              .map(
-                  target ->
-                      new ReplicaJob(
-                          view, target, request, coordinator, metadata, account, progress))
-              .toList());
-    }
+  private BrokerJob jobOf(CheckTargets.Broker broker, List<Path> others, BrokersTogether cluster) {
+    ClusterMetadataLog metadata = cluster.metadataOf(broker);
+    Coordinator coordinator =
+        new Coordinator(view, broker.paths(), others, names, cluster.copies());
+    Optional<BrokerAccount> account =
+        Optional.of(accountOf(view, broker, metadata, request).beside(others));
+    List<ReplicaJob> replicas =
+        broker.targets().stream()
+            .map(
+                target ->
+                    new ReplicaJob(view, target, request, coordinator, metadata, account, progress))
+            .toList();
+    cluster.add(replicas);
+    return new BrokerJob(broker, metadata, coordinator, replicas);
   }
 
   private List<Path> logDirsBeside(CheckTargets.Broker own, List<CheckTargets.Broker> all) {

@@ -20,7 +20,6 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ProducerState;
-import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaAge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
@@ -35,6 +34,7 @@ import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
@@ -47,7 +47,7 @@ final class Coordinator {
   private final EvidenceView view;
   private final List<Path> logDirs;
   private final BrokerNames names;
-  private final CopyTimes copyTimes;
+  private final BrokerCopies copies;
   private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
   private final Map<Path, Contradiction> contradictions = new ConcurrentHashMap<>();
   private final Set<Path> withOpenTransaction = ConcurrentHashMap.newKeySet();
@@ -59,16 +59,25 @@ final class Coordinator {
 
   private Outlooks ofCluster;
 
-  Coordinator(EvidenceView view, List<Path> logDirs, BrokerNames names) {
-    this(view, logDirs, List.of(), names);
+  Coordinator(EvidenceView view, List<Path> logDirs, BrokerNames names, BrokerCopies copies) {
+    this(view, logDirs, List.of(), names, copies);
   }
 
-  Coordinator(EvidenceView view, List<Path> logDirs, List<Path> others, BrokerNames names) {
+  Coordinator(
+      EvidenceView view,
+      List<Path> logDirs,
+      List<Path> others,
+      BrokerNames names,
+      BrokerCopies copies) {
     this.others = List.copyOf(others);
     this.view = view;
     this.logDirs = List.copyOf(logDirs);
     this.names = names;
-    copyTimes = new CopyTimes(view, logDirs);
+    this.copies = copies;
+  }
+
+  BrokerCopies copies() {
+    return copies;
   }
 
   /** Judges the open transactions that may hang. Only for them is the log read a second time. */
@@ -142,7 +151,7 @@ final class Coordinator {
     ReplicaFacts facts =
         TransactionPass.over(replica.untilNextStart(), bytes -> {})
             .finish(
-                copyTimes.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
+                copies.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
     return facts.open().stream()
         .filter(data -> suspects.contains(data.producerId()))
         .map(
@@ -196,8 +205,7 @@ final class Coordinator {
     List<InterruptedData> leaderless =
         interrupted.stream().filter(history::maySkipMarkerOf).toList();
     long inSyncMs =
-        ReplicaAge.of(replica, -1, copyTimes.inSyncUntilMs(replica, partition, metadata))
-            .inSyncMs();
+        ReplicaAge.of(replica, -1, copies.inSyncUntilMs(replica, partition, metadata)).inSyncMs();
     ReplicaEnd end = ReplicaEnd.of(replica, inSyncMs, interrupted);
     List<LostOnAll> losses = ofCluster().lostOnAll(partition, history, interrupted, List.of(end));
     List<InterruptedData> withData =

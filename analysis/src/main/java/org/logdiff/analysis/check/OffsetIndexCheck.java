@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.AtStart;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SpanKind;
@@ -58,7 +57,7 @@ final class OffsetIndexCheck implements IndexCheck {
   OffsetIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
     this.replica = findings.context().replica();
-    this.isCleanlyStopped = replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER);
+    this.isCleanlyStopped = replica.copy().wasStoppedCleanly();
   }
 
   @Override

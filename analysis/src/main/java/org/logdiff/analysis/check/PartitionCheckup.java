@@ -20,6 +20,7 @@ import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -204,7 +205,7 @@ final class PartitionCheckup {
         || findings.listed().stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
       return;
     }
-    boolean isInUse = target.stored().isInUse();
+    boolean isInUse = target.source().logDir().isInUse();
     PartitionAccount own =
         account.orElseThrow().of(target.source().partition(), replica, List.of());
     own.contradictions().stream()
@@ -274,7 +275,7 @@ final class PartitionCheckup {
   }
 
   private List<ReplicaCheck> checks(ReplicaFindings findings, PartitionDirectory directory) {
-    StoredOffsets stored = target.stored();
+    LogDir logDir = target.source().logDir();
     List<ReplicaCheck> checks =
         new ArrayList<>(
             List.of(
@@ -288,7 +289,8 @@ final class PartitionCheckup {
                 new TimeIndexCheck(findings),
                 new IndexDensityCheck(findings, largestIndexInterval(findings.context().nodeId())),
                 new SnapshotOffsetCheck(findings),
-                new LeftoversCheck(findings, directory, stored.isInUse())));
+                new LeftoversCheck(
+                    findings, directory, logDir.isInUse() || logDir.copy().wasRunning())));
     checks.addAll(
         TransactionChecks.of(
             findings,
@@ -305,7 +307,7 @@ final class PartitionCheckup {
               interrupted ->
                   coordinator.lostOnAll(
                       target.source(), findings.context().replica(), metadata, interrupted)));
-      checks.add(new StoredOffsetsCheck(findings, stored));
+      checks.add(new StoredOffsetsCheck(findings, target.source()));
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));
     }
     if (!directory.kraftSnapshots().isEmpty()) {

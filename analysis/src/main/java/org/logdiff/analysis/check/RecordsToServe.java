@@ -11,13 +11,13 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.privacy.Shown;
@@ -35,18 +35,11 @@ final class RecordsToServe {
       BrokerNames names,
       Progress progress) {
     CheckRequest request = CheckRequest.builder().config(config).build();
-    Coordinator coordinator = new Coordinator(view, logDirs, names);
+    Coordinator coordinator =
+        new Coordinator(view, logDirs, names, new BrokerCopies(view, logDirs, () -> metadata));
     List<ReplicaJob> jobs =
         logs.stream()
-            .map(
-                source ->
-                    new CheckTarget(
-                        source,
-                        new StoredOffsets(
-                            source.logDir().path(),
-                            LogDir.entry(source.logDir().logStartOffsets(), source.partition()),
-                            source.logDir().isInUse()),
-                        Optional.empty()))
+            .map(source -> new CheckTarget(source, Optional.empty()))
             .map(
                 target ->
                     new ReplicaJob(

@@ -28,7 +28,7 @@ final class ReplicaJob {
   static final String STEP = ": checking";
 
   private final EvidenceView view;
-  private final CheckTarget target;
+  private CheckTarget target;
   private final CheckRequest request;
   private final Coordinator coordinator;
   private final ClusterMetadataLog metadata;
@@ -171,6 +171,7 @@ final class ReplicaJob {
 
   private CheckedPartition look(String name, List<String> complaints, SpareThreads spare)
       throws IOException {
+    target = new CheckTarget(coordinator.copies().settled(target.source()), target.file());
     String topic = target.source().partition().topic();
     TopicConfiguration configuration =
         TopicConfiguration.of(

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.EvidenceView;
@@ -52,7 +51,7 @@ record SegmentIndex<T>(Path file, Optional<T> content, Optional<T> damaged, bool
     boolean isActive = context.isActive(segment);
     Decoded<T> read = kind.reader().read(context.replica().view(), file);
     if (!read.isIntact()) {
-      if (!isActive || context.replica().inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER)) {
+      if (!isActive || context.replica().copy().wasStoppedCleanly()) {
         findings.add(DamagedIndex.draft(findings, file, read.damages()));
         return new SegmentIndex<>(file, Optional.empty(), read.value(), false);
       }

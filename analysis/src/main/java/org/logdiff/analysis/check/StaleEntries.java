@@ -1,6 +1,5 @@
 package org.logdiff.analysis.check;
 
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 
 /**
@@ -41,7 +40,7 @@ final class StaleEntries {
     Replica replica = findings.context().replica();
     long baseOffset = replica.segments().get(segment).baseOffset();
     return findings.context().isActive(segment)
-        && !replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER)
+        && !replica.copy().wasStoppedCleanly()
         && replica.leaderEpochs().entries().stream()
             .skip(1)
             .anyMatch(epoch -> baseOffset <= epoch.startOffset() && epoch.startOffset() <= offset);

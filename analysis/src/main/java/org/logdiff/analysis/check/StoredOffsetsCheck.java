@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;
@@ -34,11 +36,11 @@ import org.logdiff.format.privacy.Shown;
  */
 final class StoredOffsetsCheck implements ReplicaCheck {
   private final ReplicaFindings findings;
-  private final StoredOffsets stored;
+  private final ReplicaSource source;
 
-  StoredOffsetsCheck(ReplicaFindings findings, StoredOffsets stored) {
+  StoredOffsetsCheck(ReplicaFindings findings, ReplicaSource source) {
     this.findings = findings;
-    this.stored = stored;
+    this.source = source;
   }
 
   @Override
@@ -61,7 +63,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
             + " be lost");
     judge(
         OffsetCheckpoint.Kind.LOG_START,
-        stored.logStart(),
+        LogDir.entry(source.logDir().logStartOffsets(), source.partition()),
         FindingKind.LOG_START_BEYOND_LOG_END,
         "the checkpointed log start offset is beyond the log end offset",
         AtStart.DROPS_LOG.words(),
@@ -111,7 +113,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                     + Math.max(open.get(), replica.logStartOffset())
                     + " on, until the transaction ends")
             .exhibit(
-                stored.logDir().resolve(OffsetCheckpoint.Kind.CLEANER.fileName()),
+                source.logDir().path().resolve(OffsetCheckpoint.Kind.CLEANER.fileName()),
                 0,
                 0,
                 cleanedTo.getAsLong(),
@@ -154,7 +156,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                     + replica.logEndOffset())
             .derived(meaning, "1")
             .exhibit(
-                stored.logDir().resolve(checkpoint.fileName()),
+                source.logDir().path().resolve(checkpoint.fileName()),
                 0,
                 0,
                 offset.getAsLong(),

@@ -2,7 +2,6 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SpanKind;
@@ -47,7 +46,7 @@ final class TimeIndexCheck implements IndexCheck {
   TimeIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
     this.replica = findings.context().replica();
-    this.isCleanlyStopped = replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER);
+    this.isCleanlyStopped = replica.copy().wasStoppedCleanly();
   }
 
   @Override

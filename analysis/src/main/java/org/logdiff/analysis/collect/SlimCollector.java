@@ -41,6 +41,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Overview;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.FileWatch;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
@@ -449,6 +450,7 @@ public final class SlimCollector {
   }
 
   private void finish(List<CopyWriter> copies) throws IOException {
+    boolean wasRunning = FileWatch.seesWrites(view, sources.stream().map(Source::listing).toList());
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);
@@ -471,6 +473,7 @@ public final class SlimCollector {
               atMs,
               hashes.secretCheck(),
               source.listing.isInUse(atMs),
+              wasRunning,
               selection,
               source.notes.stream()
                   .map(

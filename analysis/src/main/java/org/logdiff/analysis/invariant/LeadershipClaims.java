@@ -209,7 +209,8 @@ public final class LeadershipClaims {
 
   private synchronized long metadataEndMs(LogDir logDir) throws IOException {
     if (!metadataEndsMs.containsKey(logDir.path())) {
-      metadataEndsMs.put(logDir.path(), MetadataLogEnd.timestampMs(logDir.view(), logDir.path()));
+      metadataEndsMs.put(
+          logDir.path(), MetadataLogEnd.in(logDir.view(), logDir.path()).timestampMs());
     }
     return metadataEndsMs.get(logDir.path());
   }

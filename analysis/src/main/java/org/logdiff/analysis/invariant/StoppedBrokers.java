@@ -20,6 +20,7 @@ import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -37,6 +38,7 @@ public final class StoppedBrokers {
   private final EvidenceView view;
   private final ClusterMetadataLog metadata;
   private final LeadershipClaims leaders;
+  private final BrokerCopies copies;
   private final Collection<Path> allLogDirs;
   private final Map<Path, Broker> brokersByLogDir = new LinkedHashMap<>();
   private final Map<TopicPartition, List<ReplicaSource>> sources = new HashMap<>();
@@ -86,7 +88,20 @@ public final class StoppedBrokers {
    */
   public StoppedBrokers(
       EvidenceView view, Map<Path, String> namesByLogDir, ClusterMetadataLog metadata) {
+    this(
+        view,
+        namesByLogDir,
+        metadata,
+        new BrokerCopies(view, namesByLogDir.keySet(), () -> metadata));
+  }
+
+  public StoppedBrokers(
+      EvidenceView view,
+      Map<Path, String> namesByLogDir,
+      ClusterMetadataLog metadata,
+      BrokerCopies copies) {
     this.view = view;
+    this.copies = copies;
     this.metadata = metadata;
     leaders = new LeadershipClaims(metadata);
     allLogDirs = List.copyOf(namesByLogDir.keySet());
@@ -127,13 +142,12 @@ public final class StoppedBrokers {
     return brokersByLogDir.values().stream().distinct();
   }
 
-  private static boolean hasShutDown(LogDir logDir) {
-    return logDir.stoppedCleanly().orElse(false) && !logDir.isInUse() && logDir.slim().isEmpty();
-  }
-
   private List<ReplicaSource> stoppedWith(TopicPartition partition) {
     return sources.getOrDefault(partition, List.of()).stream()
-        .filter(source -> hasShutDown(source.logDir()))
+        .filter(
+            source ->
+                source.logDir().slim().isEmpty()
+                    && copies.settled(source).logDir().copy().wasStoppedCleanly())
         .toList();
   }
 

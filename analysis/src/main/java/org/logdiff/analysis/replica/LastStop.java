@@ -12,7 +12,12 @@ import java.util.OptionalLong;
  * @param recoveryPoint below it the log was flushed; empty without an entry, which a broker takes
  *     for 0
  */
-public record LastStop(Optional<Boolean> wasClean, OptionalLong recoveryPoint) {
+public record LastStop(Optional<Boolean> wasClean, OptionalLong recoveryPoint, BrokerCopy copy) {
+  /** Without the files at the top of the log dir. */
+  public static LastStop unknown(BrokerCopy.Reason reason) {
+    return new LastStop(Optional.empty(), OptionalLong.empty(), BrokerCopy.because(reason));
+  }
+
   /** False too if the log dir is not known. */
   public boolean isKnownClean() {
     return wasClean.orElse(false);

@@ -35,6 +35,7 @@ public record LogDir(
     Optional<OffsetCheckpoint> logStartOffsets,
     Optional<OffsetCheckpoint> recoveryPoints,
     Optional<Boolean> stoppedCleanly,
+    BrokerCopy copy,
     boolean isInUse,
     Optional<FetchManifest> fetched,
     Optional<SlimCopy> slim) {
@@ -57,9 +58,27 @@ public record LogDir(
         checkpoint(directory, OffsetCheckpoint.Kind.LOG_START, files),
         checkpoint(directory, OffsetCheckpoint.Kind.RECOVERY_POINT, files),
         directory.stoppedCleanly(),
+        BrokerCopy.of(directory),
         fetched.isPresent()
             || slim.map(copy -> copy.manifest().wasInUse())
                 .orElse(directory.isInUse(System.currentTimeMillis())),
+        fetched,
+        slim);
+  }
+
+  /** The clean shutdown file says nothing about files that were read while the broker ran. */
+  public LogDir with(BrokerCopy other) {
+    return new LogDir(
+        view,
+        path,
+        meta,
+        cleanerOffsets,
+        highWatermarks,
+        logStartOffsets,
+        recoveryPoints,
+        stoppedCleanly.map(isClean -> isClean && !other.wasRunning()),
+        other,
+        isInUse || other.wasSeenRunning(),
         fetched,
         slim);
   }
@@ -80,6 +99,7 @@ public record LogDir(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        BrokerCopy.because(BrokerCopy.Reason.NO_LOG_DIR),
         false,
         Optional.empty(),
         SlimCopies.of(view).holding(path));

@@ -186,6 +186,11 @@ public record Replica(
         : OptionalLong.empty();
   }
 
+  /** Whether its broker was running when these files were copied. */
+  public BrokerCopy copy() {
+    return lastStop.copy();
+  }
+
   /** Whether an offset lies within the log. */
   public boolean covers(long offset) {
     return logStartOffset <= offset && offset < logEndOffset;

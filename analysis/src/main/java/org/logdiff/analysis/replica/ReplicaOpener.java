@@ -261,7 +261,9 @@ public final class ReplicaOpener {
         isLean ? List.of() : abortedTransactions(source.view(), atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
-            logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())),
+            logDir.stoppedCleanly(),
+            LogDir.entry(logDir.recoveryPoints(), source.partition()),
+            logDir.copy()),
         Optional.empty(),
         logDir.slim());
   }
@@ -309,7 +311,7 @@ public final class ReplicaOpener {
         List.of(),
         aborted,
         List.of(),
-        new LastStop(Optional.empty(), OptionalLong.empty()),
+        LastStop.unknown(BrokerCopy.Reason.FETCHED),
         Optional.of(fetched),
         source.logDir().slim());
   }

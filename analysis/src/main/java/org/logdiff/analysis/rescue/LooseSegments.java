@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Inventory;
 import org.logdiff.analysis.replica.LastStop;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -97,7 +98,7 @@ final class LooseSegments {
         List.of(),
         List.of(),
         List.of(),
-        new LastStop(Optional.empty(), OptionalLong.empty()),
+        LastStop.unknown(BrokerCopy.Reason.NO_LOG_DIR),
         Optional.empty(),
         Optional.empty());
   }

@@ -52,6 +52,7 @@ public final class ClusterMetadataLog {
   private final boolean isElrEnabled;
   private final Map<Integer, BrokerEvent.Kind> lastBrokerEvents = new HashMap<>();
   private final long lastRecordMs;
+  private final long endOffset;
   private final List<Long> controllerChanges;
   private final long firstKRaftBrokerOffset;
   private final Predicate<String> hasWholeHistory;
@@ -77,6 +78,7 @@ public final class ClusterMetadataLog {
         replay.map(r -> r.state().firstKRaftBrokerOffset()).orElse(Long.MAX_VALUE);
     this.readFrom = replay.map(MetadataReplay::logDir);
     this.controllerChanges = replay.map(MetadataReplay::controllerChanges).orElse(List.of());
+    this.endOffset = replay.map(MetadataReplay::nextOffset).orElse(-1L);
     this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
       byName.put(topic.name(), topic);
@@ -409,6 +411,17 @@ public final class ClusterMetadataLog {
     return lastBrokerEvents.get(nodeId) == BrokerEvent.Kind.UNFENCED;
   }
 
+  /** Whether a broker has not asked for a shutdown since it was last unfenced. */
+  @Internal
+  public boolean endsWithoutShutdown(int nodeId) {
+    return brokerEvents(nodeId).stream()
+        .map(BrokerEvent::kind)
+        .filter(kind -> kind != BrokerEvent.Kind.FENCED)
+        .reduce((earlier, later) -> later)
+        .filter(BrokerEvent.Kind.CONTROLLED_SHUTDOWN::equals)
+        .isEmpty();
+  }
+
   /** Whether a broker has registered with none of its earlier log dirs, between two offsets. */
   @Internal
   public boolean hasReplacedLogDirs(int nodeId, long afterOffset, long beforeOffset) {
@@ -471,5 +484,11 @@ public final class ClusterMetadataLog {
   @Internal
   public List<Long> controllerChanges() {
     return controllerChanges;
+  }
+
+  /** The offset after the last record that was read; -1 without a log. */
+  @Internal
+  public long endOffset() {
+    return endOffset;
   }
 }

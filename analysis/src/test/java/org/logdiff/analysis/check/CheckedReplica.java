@@ -17,6 +17,7 @@ import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -31,7 +32,14 @@ public final class CheckedReplica {
         partition,
         (findings, name) -> {
           Coordinator coordinator =
-              new Coordinator(EvidenceView.shared(), List.of(logDirPath), BrokerNames.STORED);
+              new Coordinator(
+                  EvidenceView.shared(),
+                  List.of(logDirPath),
+                  BrokerNames.STORED,
+                  new BrokerCopies(
+                      EvidenceView.shared(),
+                      List.of(logDirPath),
+                      () -> ClusterMetadataLog.read(List.of(logDirPath), Set.of())));
           return TransactionChecks.of(
               findings,
               (open, replay) ->

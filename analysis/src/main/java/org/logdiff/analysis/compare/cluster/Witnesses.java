@@ -36,7 +36,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.transaction.health.Coordinators;
-import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.health.ReplicaAge;
@@ -60,6 +59,7 @@ import org.logdiff.analysis.witness.alignment.AlignmentBudget;
 import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -73,7 +73,7 @@ public final class Witnesses {
   private final EvidenceView view;
   private final List<Path> logDirs;
   private final Map<Path, String> brokersByLogDir;
-  private final MetadataEnds metadataEnds;
+
   private final List<String> topics;
   private final Set<String> cleanedTopics;
   private final Map<Integer, String> names;
@@ -81,7 +81,7 @@ public final class Witnesses {
   private final FetchedCluster fetched;
   private final Map<GivenConfig, GivenConfig> withFetched = new IdentityHashMap<>();
   private final Siblings siblings;
-  private final CopyTimes copyTimes;
+  private final BrokerCopies copies;
   private final Coordinators coordinators;
   private final int threads;
   private TransactionCoordinatorLog coordinator;
@@ -122,16 +122,20 @@ public final class Witnesses {
     this.siblings = new Siblings(view, logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
     this.brokersByLogDir = new LinkedHashMap<>(logDirs);
-    this.copyTimes = new CopyTimes(view, this.logDirs);
+    this.copies = new BrokerCopies(view, this.logDirs, this::metadata);
     this.coordinators = new Coordinators(view, this.logDirs, OptionalInt.empty(), given);
-    this.metadataEnds = new MetadataEnds(logDirs);
+
     this.topics = List.copyOf(topics);
+  }
+
+  public BrokerCopies copies() {
+    return copies;
   }
 
   /** Applies the invariants to the given log dirs. */
   public synchronized StoppedBrokers stopped() {
     if (stopped == null) {
-      stopped = new StoppedBrokers(view, brokersByLogDir, metadata());
+      stopped = new StoppedBrokers(view, brokersByLogDir, metadata(), copies);
     }
     return stopped;
   }
@@ -161,7 +165,11 @@ public final class Witnesses {
             metadata(),
             partition.topic(),
             history == null ? List.of() : history.events(),
-            metadataEnds::of,
+            replica ->
+                replica.nodeId().stream()
+                    .mapToLong(node -> copies.metadataEndOf(node).offset())
+                    .filter(end -> end >= 0)
+                    .findFirst(),
             names));
   }
 
@@ -264,7 +272,7 @@ public final class Witnesses {
     return (holders, lastMarkerMs, data, lostOnAll) -> {
       long inSyncMs =
           holders.stream()
-              .mapToLong(replica -> copyTimes.inSyncUntilMs(replica, partition, metadata()))
+              .mapToLong(replica -> copies.inSyncUntilMs(replica, partition, metadata()))
               .max()
               .orElseThrow();
       OutlookJudge judge =
@@ -324,8 +332,7 @@ public final class Witnesses {
                 each ->
                     ReplicaEnd.of(
                         each,
-                        ReplicaAge.of(
-                                each, -1, copyTimes.inSyncUntilMs(each, partition, metadata()))
+                        ReplicaAge.of(each, -1, copies.inSyncUntilMs(each, partition, metadata()))
                             .inSyncMs(),
                         suspects))
             .toList();

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 
@@ -36,15 +36,11 @@ public final class OfflinePartitions {
       ClusterMetadataLog metadata,
       GivenConfig config,
       Set<Integer> givenNodes,
-      Stream<LogDir> logDirs) {
+      BrokerCopies copies) {
     this.metadata = metadata;
     this.config = config;
     this.givenNodes = givenNodes;
-    isAnyRunning =
-        logDirs
-            .filter(each -> !each.stoppedCleanly().orElse(true))
-            .flatMap(each -> each.nodeId().stream())
-            .anyMatch(metadata::isActive);
+    isAnyRunning = copies.nodeIds().stream().map(copies::of).anyMatch(BrokerCopy::mayStillRun);
   }
 
   /** A note for each, by the metadata log or else by a description. */
@@ -75,7 +71,7 @@ public final class OfflinePartitions {
     if (history.isPresent()
         && !isAnyRunning
         && needed.stream()
-            .noneMatch(node -> hasCrashed.computeIfAbsent(node, this::endedWithoutShutdown))) {
+            .noneMatch(node -> hasCrashed.computeIfAbsent(node, metadata::endsWithoutShutdown))) {
       return Optional.empty();
     }
     boolean isUnseen = !needed.isEmpty() && Collections.disjoint(needed, givenNodes);
@@ -94,14 +90,5 @@ public final class OfflinePartitions {
             isUnseen,
             !isUnseen,
             NotExamined.Cause.NO_LEADER));
-  }
-
-  private boolean endedWithoutShutdown(int node) {
-    return metadata.brokerEvents(node).stream()
-        .map(BrokerEvent::kind)
-        .filter(kind -> kind != BrokerEvent.Kind.FENCED)
-        .reduce((earlier, later) -> later)
-        .filter(BrokerEvent.Kind.CONTROLLED_SHUTDOWN::equals)
-        .isEmpty();
   }
 }

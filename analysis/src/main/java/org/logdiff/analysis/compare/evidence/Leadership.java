@@ -350,7 +350,7 @@ public final class Leadership {
       return replica.fetched().get().wasInIsr();
     }
     if (events.isEmpty()) {
-      return replica.inventory().lacks(EvidenceKind.CLEAN_SHUTDOWN_MARKER)
+      return replica.copy().mayHaveRun()
           && !isOutOfSync(replica)
           && longer.stream().allMatch(other -> mayHaveKeptUp(replica, other));
     }

@@ -42,7 +42,6 @@ import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.invariant.ForeignLogs;
 import org.logdiff.analysis.invariant.StoppedBrokers;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -120,7 +119,7 @@ public final class PartitionJob {
     this.view = view;
     this.work = work;
     this.partition = partition;
-    this.sources = sources;
+    this.sources = new ArrayList<>(sources);
     this.isOutlined = isOutlined;
   }
 
@@ -156,6 +155,7 @@ public final class PartitionJob {
     String topicId = null;
     try {
       Map<ReplicaSource, PartitionDirectory> listings = listings();
+      sources.replaceAll(work.witnesses().copies()::settled);
       Map<ReplicaSource, String> ids = topicIds(listings);
       List<ReplicaSource> placed =
           work.request().ignoresIds()
@@ -334,9 +334,7 @@ public final class PartitionJob {
               .with(followerReads(replicas, cluster))
               .with(forecast)
               .withAllStopped(
-                  replicas.stream()
-                      .allMatch(
-                          replica -> replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER))),
+                  replicas.stream().allMatch(replica -> replica.copy().wasStoppedCleanly())),
           compared.findings().isEmpty() ? List.of() : cluster.leadership().latestReigns());
       new WrittenKeys(replicas, scratch).addTo(compared);
       compared.setEvidence(evidence(topicId, replicas, files));

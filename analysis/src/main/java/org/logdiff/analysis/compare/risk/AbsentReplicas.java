@@ -10,7 +10,6 @@ import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.replica.BrokerId;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.PartitionRisk.AbsentReplica;
 
@@ -70,15 +69,11 @@ final class AbsentReplicas {
   }
 
   private static boolean isShutDown(Replica replica) {
-    return replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER);
+    return replica.copy().wasStoppedCleanly();
   }
 
   private boolean isAnyRunning() {
-    return replicas.stream()
-        .anyMatch(
-            replica ->
-                !isBehind(replica)
-                    && replica.inventory().lacks(EvidenceKind.CLEAN_SHUTDOWN_MARKER));
+    return replicas.stream().anyMatch(replica -> !isBehind(replica) && replica.copy().mayHaveRun());
   }
 
   private AbsentReplica given(Replica replica, boolean isOutOfIsr) {

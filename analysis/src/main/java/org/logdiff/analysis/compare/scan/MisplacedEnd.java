@@ -2,7 +2,6 @@ package org.logdiff.analysis.compare.scan;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 
@@ -16,7 +15,7 @@ final class MisplacedEnd {
 
   /** Empty unless one bit would move the batch into a gap that ends at the checkpoint. */
   static Optional<LonelyBatches.Misplaced> of(int number, Replica replica) throws IOException {
-    boolean wasClean = replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER);
+    boolean wasClean = replica.copy().wasStoppedCleanly();
     long end = replica.logEndOffset();
     long storedEnd =
         (wasClean ? replica.lastStop().recoveryPoint() : replica.highWatermark()).orElse(end);

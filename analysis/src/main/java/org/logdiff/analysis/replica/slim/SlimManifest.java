@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
 /**
  * What a slim copy says of itself and of its original.
@@ -14,6 +15,8 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
  * @param logDir of the original, absolute
  * @param secretCheck tells whether two copies were redacted with the same secret; null without one
  * @param wasInUse whether a broker seemed to run
+ * @param wasRunning whether the files changed while they were collected; null if that was not
+ *     recorded
  * @param selection what was asked for; other partitions are there as witnesses only
  * @param notes what was left out, or is not as a broker leaves it
  * @param files all files of the copy but the manifest, by their paths in it
@@ -24,6 +27,7 @@ public record SlimManifest(
     long collectedAtMs,
     String secretCheck,
     boolean wasInUse,
+    Boolean wasRunning,
     PartitionSelection selection,
     List<Note> notes,
     Map<String, Entry> files) {
@@ -54,5 +58,16 @@ public record SlimManifest(
       Objects.requireNonNull(what, "what");
       Objects.requireNonNull(why, "why");
     }
+  }
+
+  /**
+   * Without {@link #wasRunning}, a checkpoint that is newer than the beginning of the collection
+   * shows it.
+   */
+  public boolean showsRunningBroker() {
+    Entry checkpoint = files.get(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName());
+    return wasRunning != null
+        ? wasRunning
+        : wasInUse && checkpoint != null && checkpoint.lastModifiedMs > collectedAtMs;
   }
 }

@@ -1,10 +1,8 @@
 package org.logdiff.analysis.transaction.health;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +11,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.transaction.health.MissingState.Why;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -22,11 +19,11 @@ import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionStatus;
-import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -275,28 +272,17 @@ public final class Coordinators {
   /** Whether each coordinator is known to be gone, or to have shut down cleanly. */
   synchronized boolean isClusterStopped() {
     if (isClusterStopped == null) {
-      Set<Integer> stopped = new HashSet<>();
-      logDirs.forEach(logDir -> stoppedNode(logDir).ifPresent(stopped::add));
+      BrokerCopies copies = new BrokerCopies(view, logDirs, this::metadata);
+      List<Integer> stopped =
+          copies.nodeIds().stream().filter(node -> copies.of(node).wasStoppedCleanly()).toList();
       isClusterStopped =
           partitions().isEmpty()
-              ? !stopped.isEmpty()
-                  && logDirs.stream().allMatch(each -> stoppedNode(each).isPresent())
+              ? !stopped.isEmpty() && stopped.containsAll(copies.nodeIds())
               : partitions().values().stream()
                   .map(history -> history.last().leader())
                   .allMatch(leader -> leader < 0 || stopped.contains(leader));
     }
     return isClusterStopped;
-  }
-
-  private OptionalInt stoppedNode(Path logDir) {
-    try {
-      return !FetchManifest.isIn(view, logDir)
-              && LogDirectory.list(view, logDir).flatMap(LogDirectory::stoppedCleanly).orElse(false)
-          ? LogDirectory.nodeIdOf(view, logDir)
-          : OptionalInt.empty();
-    } catch (IOException e) {
-      return OptionalInt.empty(); // whoever examines that log dir reports it
-    }
   }
 
   /** Of {@code __transaction_state}; none without a metadata log. */

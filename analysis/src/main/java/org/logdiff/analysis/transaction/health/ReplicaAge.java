@@ -13,7 +13,7 @@ import org.logdiff.analysis.replica.Replica;
  */
 public record ReplicaAge(long lastWriteMs, long inSyncMs, long fetchedUntilMs) {
   /**
-   * @param inSyncMs see {@link CopyTimes#inSyncUntilMs}
+   * @param inSyncMs see {@code BrokerCopies.inSyncUntilMs}
    */
   public static ReplicaAge of(Replica replica, long lastWriteMs, long inSyncMs) {
     FetchedReplica fetched = replica.fetched().orElse(null);

@@ -319,7 +319,7 @@ public final class TransactionPass {
   /**
    * Ends the pass.
    *
-   * @param inSyncMs see {@link CopyTimes#inSyncUntilMs}
+   * @param inSyncMs see {@code BrokerCopies.inSyncUntilMs}
    * @throws IOException if the disk fails
    */
   public ReplicaFacts finish(long inSyncMs, TopicPartition partition) throws IOException {

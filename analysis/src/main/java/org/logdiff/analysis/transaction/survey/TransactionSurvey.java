@@ -30,7 +30,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
-import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
@@ -39,6 +38,7 @@ import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -98,7 +98,7 @@ public final class TransactionSurvey {
 
   private RequestResolver resolver;
   private ClusterMetadataLog metadata;
-  private CopyTimes copyTimes;
+  private BrokerCopies copies;
 
   /**
    * For a survey in steps: {@link #read} for each part of the replicas, and then {@link #report}.
@@ -125,10 +125,10 @@ public final class TransactionSurvey {
     Set<String> topics = new HashSet<>();
     part.forEach(job -> topics.add(job.partition.topic()));
     metadata = ClusterMetadataLog.read(view, List.copyOf(resolver.logDirs().keySet()), topics);
-    copyTimes = new CopyTimes(view, List.copyOf(resolver.logDirs().keySet()));
+    copies = new BrokerCopies(view, resolver.logDirs().keySet(), () -> metadata);
 
     GivenConfig reported = GivenConfig.NONE.with(resolver.given().fetched());
-    StoppedBrokers stopped = new StoppedBrokers(view, resolver.logDirs(), metadata);
+    StoppedBrokers stopped = new StoppedBrokers(view, resolver.logDirs(), metadata, copies);
     WorkThreads.workOff(
         part,
         request.threads(),
@@ -245,9 +245,9 @@ public final class TransactionSurvey {
     List<ReadReplica> replicas = new ArrayList<>();
     for (ReplicaSource source : job.sources) {
       ReadReplica.of(
-              source,
+              copies.settled(source),
               history,
-              replica -> copyTimes.inSyncUntilMs(replica, job.partition, metadata),
+              replica -> copies.inSyncUntilMs(replica, job.partition, metadata),
               progress,
               job.notes,
               job.failures)

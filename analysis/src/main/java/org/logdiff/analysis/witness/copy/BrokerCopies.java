@@ -1,0 +1,231 @@
+package org.logdiff.analysis.witness.copy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.BrokerCopy.Reason;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.MetadataLogEnd;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.LogDirectory;
+
+/**
+ * Decides what the copy of each given broker is, for all commands. A broker is examined at the
+ * first question about it. Serves several threads.
+ */
+public final class BrokerCopies {
+  /** Files whose times are closer than this can come from one round of copying. */
+  static final long ONE_COPYING_MS = 15 * 60_000;
+
+  private final EvidenceView view;
+  private final Supplier<ClusterMetadataLog> metadata;
+  private final Map<Integer, List<LogDirectory>> logDirs = new TreeMap<>();
+  private final Map<Integer, MetadataLogEnd> ends = new ConcurrentHashMap<>();
+  private final Map<Integer, BrokerCopy> byHeartbeats = new ConcurrentHashMap<>();
+  private final Map<Integer, Boolean> isWriting = new ConcurrentHashMap<>();
+
+  /**
+   * @param given the log dirs of the brokers and controllers of one cluster
+   * @param metadata the latest copy among them, read for any topics
+   */
+  public BrokerCopies(
+      EvidenceView view, Collection<Path> given, Supplier<ClusterMetadataLog> metadata) {
+    this.view = view;
+    this.metadata = metadata;
+    for (Path path : given) {
+      try {
+        LogDirectory listing = LogDirectory.listExisting(view, path);
+        listing
+            .nodeId()
+            .ifPresent(id -> logDirs.computeIfAbsent(id, any -> new ArrayList<>()).add(listing));
+      } catch (IOException e) {
+        continue; // whoever reads that log dir says why
+      }
+    }
+  }
+
+  /**
+   * The source with all that is known of its copy. The replica that is opened from it knows that
+   * too.
+   */
+  public ReplicaSource settled(ReplicaSource source) {
+    LogDir logDir = source.logDir();
+    BrokerCopy copy =
+        logDir.nodeId().map(node -> of(node, logDir.copy().reason())).orElse(logDir.copy());
+    try {
+      if (logDir.stoppedCleanly().isPresent() && !copy.wasSeenRunning()) {
+        DirectoryEntry file = view.describe(logDir.path().resolve(CleanShutdownMarker.FILE_NAME));
+        if ((file != null) != logDir.stoppedCleanly().get()) {
+          copy = copy.with(Reason.READ_IN_PLACE);
+        } else if (file != null && !isStated(false) && RestartSigns.areIn(source, file)) {
+          copy = copy.with(Reason.RESTARTED);
+        }
+      }
+    } catch (IOException e) {
+      return source; // whoever reads the replica says why
+    }
+    return new ReplicaSource(
+        source.name(), logDir.with(copy), source.directory(), source.partition());
+  }
+
+  /** A broker has stopped cleanly only if each of its log dirs with data shows that. */
+  public BrokerCopy of(int nodeId) {
+    return of(
+        nodeId,
+        logDirsOf(nodeId).stream()
+            .map(each -> BrokerCopy.of(each).reason())
+            .filter(each -> each != Reason.NO_LOG_DIR)
+            .min(Comparator.comparing(Reason.CLEAN_SHUTDOWN_FILE::equals))
+            .orElse(Reason.NO_LOG_DIR));
+  }
+
+  /** The given brokers and controllers. */
+  public Set<Integer> nodeIds() {
+    return Collections.unmodifiableSet(logDirs.keySet());
+  }
+
+  public List<LogDirectory> logDirsOf(int nodeId) {
+    return logDirs.getOrDefault(nodeId, List.of());
+  }
+
+  private BrokerCopy of(int nodeId, Reason byOwnFiles) {
+    if (byOwnFiles == Reason.FETCHED) {
+      return BrokerCopy.because(byOwnFiles);
+    }
+    BrokerCopy copy = byHeartbeats(nodeId);
+    if (byOwnFiles != Reason.NO_SIGN) {
+      return copy.with(byOwnFiles);
+    }
+    if (isWriting.computeIfAbsent(nodeId, this::watch)) {
+      return copy.with(Reason.READ_IN_PLACE);
+    }
+    if (copy.reason() == Reason.FENCED) {
+      return copy;
+    }
+    // A running broker's files can be restored from a backup, and are then like those after a
+    // crash.
+    if (isStated(false)) {
+      return copy.with(Reason.STATED_DOWN);
+    }
+    if (copy.wasRunning()) {
+      return copy;
+    }
+    if (isCopiedNext(copy)) {
+      return copy.with(Reason.COPIED_NEXT);
+    }
+    return isStated(true) ? copy.with(Reason.STATED_RUNNING) : copy;
+  }
+
+  private boolean isStated(boolean wereRunning) {
+    return StatedBrokers.of(view).wereRunning().equals(Optional.of(wereRunning));
+  }
+
+  /** No metadata log is later than the last copy, so that one goes by the copies before it. */
+  private boolean isCopiedNext(BrokerCopy copy) {
+    return copy.hasFileTimes()
+        && copy.isActive()
+        && !copy.hasStartedSince()
+        && nodeIds().stream()
+            .map(this::byHeartbeats)
+            .anyMatch(
+                other ->
+                    other.wasRunning()
+                        && other.untilMs() <= copy.untilMs()
+                        && copy.fromMs() < other.untilMs() + ONE_COPYING_MS);
+  }
+
+  private boolean watch(int nodeId) {
+    try {
+      return FileWatch.seesWrites(view, logDirsOf(nodeId));
+    } catch (IOException e) {
+      return false; // the report lists the files that could not be read
+    }
+  }
+
+  private BrokerCopy byHeartbeats(int nodeId) {
+    ClusterMetadataLog latest = metadata.get();
+    return byHeartbeats.computeIfAbsent(
+        nodeId,
+        any ->
+            new Heartbeats(
+                    nodeId,
+                    metadataEndOf(nodeId),
+                    logDirsOf(nodeId).stream()
+                        .flatMap(each -> FileWatch.checkpointIn(each).stream())
+                        .mapToLong(DirectoryEntry::lastModifiedMs)
+                        .max()
+                        .orElse(-1),
+                    latest)
+                .copy());
+  }
+
+  /** Where the broker's own metadata log ends, which shows what it knew when it was copied. */
+  public MetadataLogEnd metadataEndOf(int nodeId) {
+    return ends.computeIfAbsent(
+        nodeId,
+        any ->
+            logDirsOf(nodeId).stream()
+                .map(this::metadataEndIn)
+                .max(Comparator.comparingLong(MetadataLogEnd::offset))
+                .orElse(MetadataLogEnd.NONE));
+  }
+
+  private MetadataLogEnd metadataEndIn(LogDirectory logDir) {
+    try {
+      return MetadataLogEnd.in(view, logDir.path());
+    } catch (IOException e) {
+      return MetadataLogEnd.NONE; // whoever reads the metadata log says why
+    }
+  }
+
+  /**
+   * When a replica's broker was copied, if the replica was in the ISR then, or when it stopped as
+   * the last leader; otherwise -1.
+   */
+  public long inSyncUntilMs(Replica replica, TopicPartition partition, ClusterMetadataLog ofTopic) {
+    Optional<PartitionHistory> history = ofTopic.partition(partition);
+    // A checkpoint beyond the log end shows that the partition was copied before other files were.
+    if (history.isEmpty()
+        || replica.nodeId().isEmpty()
+        || replica.highWatermark().orElse(0) > replica.logEndOffset()) {
+      return -1;
+    }
+    int nodeId = replica.nodeId().get();
+    long copiedMs = metadataEndOf(nodeId).timestampMs();
+    long untilMs = -1;
+    boolean isLeader = false;
+    for (PartitionEvent event : history.get().events()) {
+      if (event.timestampMs() > copiedMs) {
+        continue;
+      }
+      if (event.isr().contains(nodeId)) {
+        untilMs = copiedMs;
+      } else if (event.leader() < 0 && isLeader) {
+        untilMs = event.timestampMs(); // with ELRs, the last leader leaves the ISR when it stops
+      } else if (event.leader() >= 0 || untilMs == copiedMs) {
+        untilMs = -1;
+      }
+      isLeader = event.leader() == nodeId;
+    }
+    return untilMs;
+  }
+}

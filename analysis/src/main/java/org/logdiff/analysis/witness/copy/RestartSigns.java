@@ -1,0 +1,72 @@
+package org.logdiff.analysis.witness.copy;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogFile;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
+
+/**
+ * Whether a partition directory was copied while its broker ran, and the clean shutdown file at
+ * another moment. A shutdown trims the indexes ({@code AbstractIndex.close}, Kafka 4.4.0).
+ */
+final class RestartSigns {
+  private static final long SAME_TIME_MS = 2_000;
+
+  /** One entry of a time index. */
+  private static final int TAIL_BYTES = 12;
+
+  private RestartSigns() {}
+
+  static boolean areIn(ReplicaSource source, DirectoryEntry cleanShutdown) throws IOException {
+    EvidenceView view = source.view();
+    List<SegmentFiles> segments =
+        PartitionDirectory.list(view, source.directory())
+            .map(PartitionDirectory::segments)
+            .orElse(List.of());
+    if (segments.isEmpty()) {
+      return false;
+    }
+    SegmentFiles active = segments.get(segments.size() - 1);
+    if (!isPreallocated(view, active.timeIndex()) || !isPreallocated(view, active.offsetIndex())) {
+      return false;
+    }
+    long stoppedMs = cleanShutdown.lastModifiedMs();
+    long writtenMs =
+        Math.max(
+            active.log().entry().lastModifiedMs(),
+            active.timeIndex().orElseThrow().entry().lastModifiedMs());
+    // A shutdown writes the recovery points just before that file, unlike somebody who wants to
+    // skip the recovery.
+    DirectoryEntry recoveryPoints =
+        view.describe(
+            cleanShutdown.path().resolveSibling(OffsetCheckpoint.Kind.RECOVERY_POINT.fileName()));
+    DirectoryEntry meta =
+        view.describe(cleanShutdown.path().resolveSibling(MetaProperties.FILE_NAME));
+    return recoveryPoints != null
+        && meta != null
+        && meta.lastModifiedMs() < stoppedMs - SAME_TIME_MS
+        && Math.abs(recoveryPoints.lastModifiedMs() - stoppedMs) <= SAME_TIME_MS
+        && writtenMs > stoppedMs - BrokerCopies.ONE_COPYING_MS;
+  }
+
+  private static boolean isPreallocated(EvidenceView view, Optional<LogFile> index)
+      throws IOException {
+    if (index.isEmpty() || index.get().sizeBytes() <= 2 * TAIL_BYTES) {
+      return false;
+    }
+    try (ReadOnlyFile file = view.open(index.get().path())) {
+      byte[] tail = new byte[TAIL_BYTES];
+      file.readFully(tail, 0, TAIL_BYTES, Math.max(0, file.sizeBytes() - TAIL_BYTES));
+      return Arrays.equals(tail, new byte[TAIL_BYTES]);
+    }
+  }
+}
