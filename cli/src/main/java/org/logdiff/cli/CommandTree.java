@@ -23,6 +23,7 @@ import org.logdiff.cli.export.ExportCommand;
 import org.logdiff.cli.fleet.FleetCommand;
 import org.logdiff.cli.inspect.InspectCommand;
 import org.logdiff.cli.key.KeyCommand;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.risk.RiskCommand;
@@ -230,6 +231,7 @@ final class CommandTree {
       FormOptions.recogniseStandardOutput(command);
       console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
       console.use(RunInputs.of(command, console));
+      BrokersWereOption.apply(command, console.view());
       Shown.Scope names = Shown.begin();
       try {
         return ReadingOptions.atPace(command, console, new Last(parsed));

@@ -27,6 +27,7 @@ public enum Consequence {
   MAY_BE_LOST_ON_ALL_REPLICAS,
   END_IS_ON_NO_REPLICA,
   SHORT_LOG_CAN_LEAD,
+  CRASH_OR_RUNNING_COPY,
   SEGMENTS_ARE_MISSING,
   /** The finding has no such sentence, or the sentence is made from its effects on consumers. */
   NONE

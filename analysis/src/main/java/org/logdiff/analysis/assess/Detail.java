@@ -194,6 +194,12 @@ public record Detail(
     LOST_COMMITTED_END,
     /** Even the longest compared log ends below that high watermark. */
     END_LOST_ON_ALL,
+    /** The finding holds only if the brokers were down, and the files do not show that. */
+    MAY_BE_OF_RUNNING_COPY,
+    /** The controllers of a running cluster know whether the records were committed. */
+    CONTROLLERS_KNOW,
+    /** The later leader has the same batches at the same offsets. */
+    SENT_AGAIN,
     /** The elected broker had come back with new log dirs. */
     ELECTED_WITH_EMPTY_DISK,
     /** The report does not list it: it was found by simulating a start that the plan has. */

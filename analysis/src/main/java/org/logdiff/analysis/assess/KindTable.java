@@ -38,6 +38,11 @@ public record KindTable(
               ? Lack.COMMIT
               : finding.detail().has(Detail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
     }
+    if (finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)) {
+      return finding.detail().has(Detail.Fact.LOST_COMMITTED_END)
+          ? of(finding.kind()).undetermined(Consequence.CRASH_OR_RUNNING_COPY)
+          : of(finding.kind()).with(Consequence.CRASH_OR_RUNNING_COPY);
+    }
     if (finding.detail().has(Detail.Fact.LOST_COMMITTED_END)) {
       return of(finding.kind())
           .undetermined(

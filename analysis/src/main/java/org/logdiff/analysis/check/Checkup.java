@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
@@ -256,7 +257,10 @@ public final class Checkup {
                 new NotExamined(
                     each.replica(),
                     "the missing end of " + Shown.partition(checked.partition()),
-                    "it is lost if this replica is elected. Run logdiff start before any broker starts",
+                    (each.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)
+                            ? "unless the broker was running, "
+                            : "")
+                        + "it is lost if this replica is elected. Run logdiff start before any broker starts",
                     true));
   }
 

@@ -19,6 +19,7 @@ import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
@@ -114,6 +115,7 @@ final class PartitionCheckup {
       notes.removeIf(note -> isTold(note, damaged));
       notes.addAll(damaged.notes(replica.name()));
       notes.addAll(unread.notes());
+      Copying.noteOn(whole).ifPresent(notes::add);
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
       }
@@ -209,7 +211,7 @@ final class PartitionCheckup {
     PartitionAccount own =
         account.orElseThrow().of(target.source().partition(), replica, List.of());
     own.contradictions().stream()
-        .filter(any -> !isInUse)
+        .filter(any -> !isInUse && !replica.copy().wasRunning())
         .forEach(each -> notes.add(each.openNote(replica.name())));
     for (Entry entry : own.entries()) {
       boolean isOpen =
@@ -217,7 +219,8 @@ final class PartitionCheckup {
             case MISSING -> replica.covers(entry.offsets().first());
             case PERHAPS_MISSING ->
                 replica.covers(entry.offsets().first()) && !isInUse && !metadata.isSilent();
-            case END_UNKNOWN, PERHAPS_OTHER_PARTITION -> !isInUse;
+            case END_UNKNOWN -> !isInUse && !replica.copy().wasRunning();
+            case PERHAPS_OTHER_PARTITION -> !isInUse;
             default -> false;
           };
       if (isOpen) {

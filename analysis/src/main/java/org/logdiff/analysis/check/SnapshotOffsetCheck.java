@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.privacy.Shown;
@@ -21,7 +22,8 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
   public void end(WalkedLog state) {
     Replica replica = findings.context().replica();
     for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-      if (snapshot.offset() > replica.logEndOffset()) {
+      if (snapshot.offset() > replica.logEndOffset()
+          && Copying.ofFileAhead(replica, snapshot.file()) != Copying.EXPLAINS) {
         findings.add(
             findings
                 .draft(

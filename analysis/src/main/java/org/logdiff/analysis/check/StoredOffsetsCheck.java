@@ -3,7 +3,9 @@ package org.logdiff.analysis.check;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -144,9 +146,23 @@ final class StoredOffsetsCheck implements ReplicaCheck {
     if (offset.isEmpty() || offset.getAsLong() <= replica.logEndOffset()) {
       return;
     }
+    Copying copying = Copying.ofCheckpointAhead(replica, checkpoint);
+    // If the log start only follows the high watermark, the question about that checkpoint covers
+    // both.
+    if (copying == Copying.EXPLAINS
+        || (copying == Copying.MAY_EXPLAIN
+            && checkpoint == OffsetCheckpoint.Kind.LOG_START
+            && offset.getAsLong() <= replica.highWatermark().orElse(0))) {
+      return;
+    }
     FindingDraft draft =
         findings
             .draft(kind, summary)
+            .detail(
+                Detail.NONE.with(
+                    Detail.Fact.MAY_BE_OF_RUNNING_COPY,
+                    copying == Copying.MAY_EXPLAIN
+                        && checkpoint == OffsetCheckpoint.Kind.HIGH_WATERMARK))
             .at(offset.getAsLong())
             .observed(
                 checkpoint.fileName()

@@ -138,7 +138,8 @@ public record LogWitnesses(
 
   /** A running broker changes its files while they are read, and a slim copy has other times. */
   boolean isAtRest() {
-    return ownLogDir().filter(own -> !own.isInUse() && own.slim().isEmpty()).isPresent();
+    return !replica.copy().wasRunning()
+        && ownLogDir().filter(own -> !own.isInUse() && own.slim().isEmpty()).isPresent();
   }
 
   /**

@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -143,6 +144,7 @@ final class FindingActions {
       if (replica != null && KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START) {
         actions.add(KEEP_STOPPED, replica, List.of(finding));
       }
+      firstCheck(finding).ifPresent(check -> actions.add(check, null, List.of(finding)));
       Hazard hazard = finding.detail().hazard();
       for (ActionType type : hazard == null ? byKind(finding) : byHazard(finding, hazard)) {
         add(type, replica, finding);
@@ -235,6 +237,18 @@ final class FindingActions {
 
   private static boolean isAborted(Finding finding) {
     return finding.kind() == FindingKind.LOST_ABORT_MARKER;
+  }
+
+  /** The check whose answer can make the finding void. */
+  private Optional<Note> firstCheck(Finding finding) {
+    if (finding.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)) {
+      return Optional.of(
+          assessment.facts().command().aboutToStart().isEmpty()
+              ? Note.ASK_WHETHER_RUNNING
+              : Note.CHECK_BROKERS_ARE_DOWN);
+    }
+    return Optional.of(Note.ASK_CONTROLLERS)
+        .filter(any -> finding.detail().has(Fact.CONTROLLERS_KNOW));
   }
 
   private boolean isRebuilt(AssessedReplica replica) {
@@ -335,16 +349,16 @@ final class FindingActions {
               ? List.of()
               : List.of(Note.CHECK_DISK);
       case DIVERGED_TAIL ->
-          assessment.isMetadataLog() ? List.of() : List.of(Note.KEEP_UNCOMMITTED_TAIL);
-      case TORN_TAIL ->
-          finding.detail().has(Fact.LOST_COMMITTED_END)
+          assessment.isMetadataLog() || finding.detail().has(Fact.SENT_AGAIN)
+              ? List.of()
+              : List.of(Note.KEEP_UNCOMMITTED_TAIL);
+      case TORN_TAIL, HIGH_WATERMARK_BEYOND_LOG_END ->
+          (finding.detail().has(Fact.LOST_COMMITTED_END)
+                      || finding.detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
                   && assessment.replicas().stream().noneMatch(assessment::isAboutToStart)
               ? List.of(Note.SIMULATE_ALL_STARTS)
               : List.of(Note.COPY_WHEN_STOPPED);
-      case UNFINISHED_SWAP,
-          SNAPSHOT_BEYOND_LOG_END,
-          HIGH_WATERMARK_BEYOND_LOG_END,
-          RECOVERY_POINT_BEYOND_LOG_END ->
+      case UNFINISHED_SWAP, SNAPSHOT_BEYOND_LOG_END, RECOVERY_POINT_BEYOND_LOG_END ->
           List.of(Note.COPY_WHEN_STOPPED);
       case MARKER_LOST_ON_ALL_REPLICAS ->
           hasWrongOutcome(finding) ? ofWrongOutcome(finding) : ofOpenTransaction(finding.detail());

@@ -2,6 +2,8 @@ package org.logdiff.analysis.plan;
 
 /** The parts of a plan, in the order in which they are carried out. */
 public enum Phase {
+  /** Its answer can end the plan. */
+  CHECK_FIRST,
   KEEP_STOPPED,
   COPY_AGAIN,
   /** Changes which replicas may be elected, so every later step is left to another run. */

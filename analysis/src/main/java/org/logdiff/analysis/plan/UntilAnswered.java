@@ -69,7 +69,7 @@ final class UntilAnswered {
       return false;
     }
     if (target.assessment().hasUnreadableReplica()) {
-      return action.phase() == Phase.KEEP_STOPPED
+      return action.phase().compareTo(Phase.KEEP_STOPPED) <= 0
           || action.phase() == Phase.PAUSE_OPERATOR
           || action.phase() == Phase.PRESERVE
           || (action.type() instanceof Note && action.phase() != Phase.WRITE);

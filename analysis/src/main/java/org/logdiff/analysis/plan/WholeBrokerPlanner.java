@@ -6,6 +6,7 @@ import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
 import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -68,6 +69,7 @@ public final class WholeBrokerPlanner {
         .forEach(steps::add);
     repair.steps().stream().filter(step -> step.phase() != Phase.KEEP_STOPPED).forEach(steps::add);
     beforehand.steps().stream().filter(step -> step.phase() == Phase.REMARKS).forEach(steps::add);
+    steps.sort(Comparator.comparing(step -> step.phase() != Phase.CHECK_FIRST));
     return new Plan(steps);
   }
 

@@ -54,6 +54,7 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -78,6 +79,7 @@ final class BrokerStart {
   private final ClusterMetadataLog metadata;
   private final BrokerAccount account;
   private final StartElections elections;
+  private final RunningCopy running;
   private final List<NotExamined> notes;
   private final List<TopicPartition> absent = new ArrayList<>();
   private final Map<Path, AccountedLog> accounts = new LinkedHashMap<>();
@@ -106,6 +108,7 @@ final class BrokerStart {
       Quorum quorum,
       ClusterWitnesses witnesses,
       List<Integer> starting,
+      BrokerCopies copies,
       boolean isWhollyDown) {
     List<BrokerLogDirs> beside(BrokerLogDirs own) {
       return nodes.stream().filter(node -> node != own).toList();
@@ -130,6 +133,7 @@ final class BrokerStart {
     this.request = request;
     this.notes = notes;
     name = own.name();
+    running = new RunningCopy(cluster.copies().of(own.nodeId().orElse(-1)));
     metadata = cluster.metadata();
     account = cluster.accounts().get(own);
     elections = new StartElections(view, own, cluster, request.config());
@@ -175,6 +179,7 @@ final class BrokerStart {
     }
     own.aliases()
         .forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), StartFindings.LOG_DIR));
+    running.note(name).ifPresent(notes::add);
     own.unknownEnds().ifPresent(notes::add);
     RenamedSegments.note(view, name, logs).ifPresent(notes::add);
     inQuorum();
@@ -339,7 +344,9 @@ final class BrokerStart {
                   compared.verified(balance.with(entry -> asFollower(balance, entry)), nodeId()))
           .ifPresent(balances::add);
     }
-    balances.forEach(this::requireFindings);
+    if (!running.isOutdated()) {
+      balances.forEach(this::requireFindings);
+    }
     checked.forEach(
         (directory, log) ->
             log.findings().stream()
@@ -448,7 +455,9 @@ final class BrokerStart {
   }
 
   private void add(String partition, Finding finding) {
-    findings.computeIfAbsent(partition, any -> new ArrayList<>()).add(finding);
+    running
+        .judged(finding)
+        .ifPresent(each -> findings.computeIfAbsent(partition, any -> new ArrayList<>()).add(each));
   }
 
   /** What is wrong with the quorum is told of the voter at fault, which may be another node. */

@@ -2,12 +2,7 @@ package org.logdiff.analysis.readiness;
 
 import static org.logdiff.analysis.assess.Hazard.Cause.DELETED_SEGMENTS;
 import static org.logdiff.analysis.assess.Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS;
-import static org.logdiff.analysis.assess.Hazard.Cause.LEADS_WITH_SHORT_LOG;
-import static org.logdiff.analysis.assess.Hazard.Cause.MARKED_FOR_DELETION;
-import static org.logdiff.analysis.assess.Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG;
 import static org.logdiff.analysis.assess.Hazard.Cause.META_PROPERTIES;
-import static org.logdiff.analysis.assess.Hazard.Cause.MISSING_END;
-import static org.logdiff.analysis.assess.Hazard.Cause.OLDER_THAN_METADATA;
 import static org.logdiff.analysis.assess.Hazard.Cause.RETENTION_LOWERED;
 import static org.logdiff.analysis.assess.Hazard.Cause.TRUNCATED_SEGMENTS;
 import static org.logdiff.analysis.assess.Hazard.Cause.UNEXPLAINED_STRAY;
@@ -70,22 +65,6 @@ public final class PlannedStarts {
           TRUNCATED_SEGMENTS,
           RETENTION_LOWERED,
           Hazard.Cause.FILES_DISAGREE);
-
-  /**
-   * A copy of a running broker has these, since its files are copied one after the other, and
-   * retention goes on meanwhile.
-   */
-  private static final Set<Hazard.Cause> OF_RUNNING_COPY =
-      EnumSet.of(
-          LEADS_WITH_SHORT_LOG,
-          MAY_LEAD_WITH_SHORT_LOG,
-          MISSING_END,
-          Hazard.Cause.ELECTS_SHORT_LOG,
-          Hazard.Cause.ELECTS_DOUBTFUL_LOG,
-          OLDER_THAN_METADATA,
-          Hazard.Cause.FILES_DISAGREE,
-          DOUBTFUL_DELETED_SEGMENTS,
-          MARKED_FOR_DELETION);
 
   /**
    * A start does not change a stray directory. The others are usual in a copy, or if one broker's
@@ -341,7 +320,7 @@ public final class PlannedStarts {
         && finding.kind() != FindingKind.FILES_DISAGREE) {
       return false;
     }
-    if (!isDown && OF_RUNNING_COPY.contains(hazard.cause())) {
+    if (!isDown && RunningCopy.canCause(hazard)) {
       return false;
     }
     return examined.contains(key(partition, broker.nodeId()))

@@ -15,6 +15,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.DescribedPartition;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
@@ -121,9 +122,11 @@ record SkippedMarkerRisk(
   }
 
   private boolean isStopped(int node) {
+    BrokerCopy copy = cluster.copies().of(node);
     return cluster.isWhollyDown()
-        || starting.contains(node)
-        || given(node).anyMatch(BrokerLogDirs::wasClean);
+        || (starting.contains(node)
+            ? !copy.stillRuns()
+            : copy.wasStoppedCleanly() && !copy.hasStartedSince());
   }
 
   private boolean wasShutdownClean(int node) {

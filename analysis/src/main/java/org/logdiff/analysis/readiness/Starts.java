@@ -40,6 +40,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
@@ -387,6 +388,8 @@ public final class Starts {
             .filter(node -> !beside.contains(node))
             .flatMap(node -> node.nodeId().stream())
             .toList();
+    ClusterMetadataLog latest = metadata;
+    BrokerCopies copies = new BrokerCopies(view, logDirs, () -> latest);
     return new BrokerStart.Cluster(
         all,
         accounts,
@@ -408,22 +411,8 @@ public final class Starts {
                 .toList(),
             threads),
         starting,
-        isWhollyDown(all, metadata, starting));
-  }
-
-  /**
-   * A controller fences a dead broker within seconds. If the other nodes' metadata logs still have
-   * a crashed broker as active, those logs ended with its crash.
-   */
-  private boolean isWhollyDown(
-      List<BrokerLogDirs> all, ClusterMetadataLog metadata, List<Integer> starting) {
-    return all.stream().filter(node -> node.withMetadata().isPresent()).count() > 1
-        && all.stream().noneMatch(node -> FetchManifest.isIn(view, node.first()))
-        && all.stream()
-            .filter(node -> !node.wasClean())
-            .flatMap(node -> node.nodeId().stream())
-            .filter(starting::contains)
-            .anyMatch(metadata::isActive);
+        copies,
+        copies.isWhollyDownWith(starting));
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */

@@ -112,6 +112,11 @@ public record BrokerCopy(
     return mayHaveRun() && isActive;
   }
 
+  /** Whether the broker is known to go on with other files than these. */
+  public boolean stillRuns() {
+    return wasSeenRunning() || (wasRunning() && isActive);
+  }
+
   public boolean hasFileTimes() {
     return untilMs >= 0;
   }

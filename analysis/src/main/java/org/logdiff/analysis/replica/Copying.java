@@ -2,8 +2,11 @@ package org.logdiff.analysis.replica;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Whether the copying explains that two files of a replica disagree. Each file of a running broker
@@ -19,8 +22,7 @@ public enum Copying {
   private static final long SAME_TIME_MS = 1_000;
 
   /** For a checkpoint of the log dir that names an offset beyond the log end. */
-  public static Copying ofCheckpointAhead(Replica replica, OffsetCheckpoint.Kind kind)
-      throws IOException {
+  public static Copying ofCheckpointAhead(Replica replica, OffsetCheckpoint.Kind kind) {
     // logdiff itself reads the checkpoints before the logs.
     return replica.copy().reason() == BrokerCopy.Reason.READ_IN_PLACE
         ? RULED_OUT
@@ -31,25 +33,55 @@ public enum Copying {
    * For any file that names such an offset. A log that was written after that file cannot have been
    * copied before it.
    */
-  public static Copying ofFileAhead(Replica replica, Path file) throws IOException {
+  public static Copying ofFileAhead(Replica replica, Path file) {
     if (replica.copy().hasFileTimes() || replica.inventory().has(EvidenceKind.FILE_TIMES)) {
-      DirectoryEntry log =
-          replica
-              .view()
-              .describe(replica.segments().get(replica.segments().size() - 1).log().path());
-      DirectoryEntry other = replica.view().describe(file);
-      if (!replica.copy().wasSeenRunning()
-          && log != null
-          && other != null
-          && log.lastModifiedMs() > other.lastModifiedMs() + SAME_TIME_MS) {
+      Path log = replica.segments().get(replica.segments().size() - 1).log().path();
+      if (!replica.copy().wasSeenRunning() && isLater(replica.view(), log, file)) {
         return RULED_OUT;
       }
     }
     return of(replica.copy());
   }
 
+  private static boolean isLater(EvidenceView view, Path file, Path than) {
+    try {
+      DirectoryEntry one = view.describe(file);
+      DirectoryEntry other = view.describe(than);
+      return one != null
+          && other != null
+          && one.lastModifiedMs() > other.lastModifiedMs() + SAME_TIME_MS;
+    } catch (IOException e) {
+      return false; // the report lists the files that could not be read
+    }
+  }
+
   /** For a difference that any running broker can cause. */
   public static Copying of(BrokerCopy copy) {
     return copy.wasRunning() ? EXPLAINS : copy.mayHaveRun() ? MAY_EXPLAIN : RULED_OUT;
+  }
+
+  /** Says what the copying has kept from an examination of a replica. */
+  public static Optional<NotExamined> noteOn(Replica replica) {
+    BrokerCopy copy = replica.copy();
+    if (copy.reason() == BrokerCopy.Reason.RESTARTED) {
+      return Optional.of(
+          new NotExamined(
+              replica.name(),
+              "the broker's next start",
+              "the broker was started or stopped during the copy: "
+                  + copy.reason().words()
+                  + ". Copy it again. If the stopped broker really has these files, run logdiff start",
+              !copy.hasStartedSince()));
+    }
+    return replica.fetched().isEmpty()
+            && replica.highWatermark().orElse(0) > replica.logEndOffset()
+            && ofCheckpointAhead(replica, OffsetCheckpoint.Kind.HIGH_WATERMARK) == EXPLAINS
+        ? Optional.of(
+            new NotExamined(
+                replica.name(),
+                "the records that were written during the copy",
+                "the broker was running: " + copy.reason().words(),
+                false))
+        : Optional.empty();
   }
 }

@@ -321,6 +321,9 @@ public final class ReplicaOpener {
       ReplicaSource source, long firstOffset, long logEnd, List<NotExamined> notes) {
     OptionalLong stored = LogDir.entry(source.logDir().logStartOffsets(), source.partition());
     if (stored.isPresent() && stored.getAsLong() > logEnd) {
+      if (source.logDir().copy().wasRunning()) {
+        return logEnd; // the broker has deleted all that was copied
+      }
       notes.add(
           open(
               source,

@@ -18,7 +18,10 @@ public enum TailCase {
   FLUSHED(false),
   /** Stopped cleanly: it was all written and flushed, and stays as it is at the start. */
   STOPPED_CLEANLY(false),
-  /** The log dir is not known, and the file ends within a batch, as a copy of a live file may. */
+  /**
+   * The broker was running or its log dir is not known, and the file ends within a batch, as a copy
+   * of a live file may.
+   */
   CUT_SHORT(true),
   /** The log dir is not known, and bytes are wrong. */
   UNKNOWN(false);
@@ -42,6 +45,9 @@ public enum TailCase {
   public static TailCase of(LastStop stop, long firstOffset, DamageKind kind) {
     if (stop.wasClean().isEmpty()) {
       return kind == DamageKind.TRUNCATED ? CUT_SHORT : UNKNOWN;
+    }
+    if (kind == DamageKind.TRUNCATED && stop.copy().wasRunning()) {
+      return CUT_SHORT;
     }
     if (stop.wasClean().get()) {
       return STOPPED_CLEANLY;

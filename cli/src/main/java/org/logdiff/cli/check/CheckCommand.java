@@ -18,6 +18,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
@@ -76,6 +77,8 @@ public final class CheckCommand extends ConsoleCommand {
   private boolean deep;
 
   @Mixin private ConfigOption config;
+
+  @Mixin private BrokersWereOption brokersWere;
 
   @Mixin private DetailOptions details;
 

@@ -19,6 +19,7 @@ import org.logdiff.analysis.readiness.PlannedStarts;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.json.RequestJson;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.format.disk.EvidenceView;
@@ -54,6 +55,7 @@ public record ReportRecipe(
           "--no-unclean-election",
           "--away",
           "--cannot-answer",
+          BrokersWereOption.NAME,
           "--show-keys",
           "--show-values",
           "--manifest",

@@ -26,6 +26,7 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
@@ -126,6 +127,8 @@ public final class RiskCommand extends ConsoleCommand {
 
   @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private StatementOptions statement;
+
+  @Mixin private BrokersWereOption brokersWere;
 
   @Mixin private DetailOptions details;
 

@@ -29,6 +29,7 @@ import org.logdiff.cli.console.EarlyNotices;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
@@ -116,6 +117,8 @@ public final class StartCommand extends ConsoleCommand {
   @Mixin private ConfigOption config;
   @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private StatementOptions statement;
+
+  @Mixin private BrokersWereOption brokersWere;
   @Mixin private DetailOptions details;
 
   @Mixin private FormOptions form;

@@ -20,6 +20,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.option.BrokerLogsOption;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.EvidenceOptions;
 import org.logdiff.cli.option.PartitionOptions;
@@ -43,6 +44,8 @@ final class RecordedRequest {
   private final EvidenceView view;
   @Mixin private PartitionOptions partitions;
   @Mixin private StatementOptions statement;
+
+  @Mixin private BrokersWereOption brokersWere;
   @Mixin private EvidenceOptions evidence;
 
   @Option(names = "--finding", split = ",")
@@ -87,6 +90,7 @@ final class RecordedRequest {
     parser = new CommandLine(this).setUnmatchedArgumentsAllowed(true).setExpandAtFiles(false);
     parser.parseArgs(words.toArray(String[]::new));
     stated = statement.given(parser);
+    BrokersWereOption.apply(parser.getParseResult(), view);
     boolean isSelectionLost =
         isOldExport()
             || hiddenOptions(recorded).stream()

@@ -231,15 +231,17 @@ public final class Lineage {
             .mapToObj(replicas::get)
             .toList();
     TailFate fate =
-        new TailJudge(leadership, statement, replicas, holders, offset)
-            .fate(
-                replicas.get(r).leaderEpochs().epochAt(offset).orElse(latestEpoch(r)),
-                replicas
-                    .get(other)
-                    .leaderEpochs()
-                    .firstAfter(latestEpoch(r))
-                    .map(LeaderEpochs.Entry::epoch)
-                    .orElse(latestEpoch(other)));
+        TailJudge.isSentAgain(replicas.get(r), replicas.get(other), offset)
+            ? TailFate.SENT_AGAIN
+            : new TailJudge(leadership, statement, replicas, holders, offset)
+                .fate(
+                    replicas.get(r).leaderEpochs().epochAt(offset).orElse(latestEpoch(r)),
+                    replicas
+                        .get(other)
+                        .leaderEpochs()
+                        .firstAfter(latestEpoch(r))
+                        .map(LeaderEpochs.Entry::epoch)
+                        .orElse(latestEpoch(other)));
     return new Parting(r, other, true, offset, fate);
   }
 

@@ -28,7 +28,9 @@ public enum TailFate {
   /** No metadata tells, and the operator states that there was no unclean election. */
   STATED_CLEAN(11, Committed.NO),
   /** The later leader was elected after a crash, in which it may have lost the tail. */
-  LEADER_CRASHED(12, Committed.PERHAPS);
+  LEADER_CRASHED(12, Committed.PERHAPS),
+  /** The later leader has the same batches at the same offsets, because they were sent again. */
+  SENT_AGAIN(13, Committed.NO);
 
   /** What a row proves. */
   public enum Committed {

@@ -96,6 +96,26 @@ public final class TailJudge {
         .flatMap(leader -> leadership.knownToLeaderBefore(election, leader));
   }
 
+  /**
+   * Whether the later leader has each batch of a tail at the same offset. The checksum does not
+   * cover the leader epoch.
+   */
+  static boolean isSentAgain(Replica holder, Replica later, long partingOffset) throws IOException {
+    BatchLocator locator = new BatchLocator();
+    for (long offset = partingOffset; offset < holder.logEndOffset(); ) {
+      Optional<BatchLocator.Located> own = locator.holding(holder, offset);
+      Optional<BatchLocator.Located> other = locator.holding(later, offset);
+      if (own.isEmpty()
+          || other.isEmpty()
+          || own.get().header().baseOffset() != other.get().header().baseOffset()
+          || own.get().header().crc() != other.get().header().crc()) {
+        return false;
+      }
+      offset = own.get().header().nextOffset();
+    }
+    return partingOffset < holder.logEndOffset();
+  }
+
   private TailFate withoutMetadata() throws IOException {
     for (Replica holder : holders) {
       if (hasCommittedTransaction(holder)) {

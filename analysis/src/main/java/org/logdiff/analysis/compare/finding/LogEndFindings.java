@@ -7,6 +7,7 @@ import org.logdiff.analysis.check.account.UnreachableLogEnd;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.report.Confidence;
@@ -15,6 +16,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
 /** A log never ends below what its own checkpoint and producer snapshots say it has reached. */
 public final class LogEndFindings {
@@ -40,11 +42,14 @@ public final class LogEndFindings {
       List<Step> steps = new ArrayList<>();
       Exhibits exhibits = new Exhibits();
       long end = replica.logEndOffset();
-      if (replica.highWatermark().orElse(end) > end) {
+      if (replica.highWatermark().orElse(end) > end
+          && Copying.ofCheckpointAhead(replica, OffsetCheckpoint.Kind.HIGH_WATERMARK)
+              != Copying.EXPLAINS) {
         steps.add(observed("its stored high watermark is " + replica.highWatermark().getAsLong()));
       }
       for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-        if (snapshot.offset() > end) {
+        if (snapshot.offset() > end
+            && Copying.ofFileAhead(replica, snapshot.file()) != Copying.EXPLAINS) {
           steps.add(observed("it has a producer snapshot of offset " + snapshot.offset()));
           exhibits.snapshot(
               replica, snapshot, "taken when the log had reached " + snapshot.offset());
@@ -82,7 +87,10 @@ public final class LogEndFindings {
                 new Effect(
                     replica.name(),
                     null,
-                    "the later records are missing; "
+                    (replica.copy().mayHaveRun()
+                            ? "unless the broker was running during the copy, "
+                            : "")
+                        + "the later records are missing; "
                         + AtStart.TAKES_SHORT_LOG.words()
                         + ", and if it becomes the leader, they are lost",
                     null)))

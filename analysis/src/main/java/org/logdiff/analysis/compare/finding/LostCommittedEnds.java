@@ -6,10 +6,12 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
 /**
  * A torn tail is harmless only above the high watermark. Below it, the log has lost committed
@@ -42,11 +44,21 @@ public record LostCommittedEnds(
     long highWatermark = replica.highWatermark().orElse(0);
     long longestEndOffset = replicas.stream().mapToLong(Replica::logEndOffset).max().orElseThrow();
     boolean isLostOnAll = longestEndOffset < highWatermark;
+    Copying copying = Copying.ofCheckpointAhead(replica, OffsetCheckpoint.Kind.HIGH_WATERMARK);
     // LogBounds judges a checkpoint that a clean shutdown contradicts.
     if (highWatermark <= endOffset
+        || copying == Copying.EXPLAINS
         || replica.lastStop().hasClosedAt(endOffset)
         || !(isLostOnAll || mayBeElected(replica))) {
       return torn;
+    }
+    Detail detail = torn.detail().with(Detail.Fact.LOST_COMMITTED_END, true);
+    if (copying == Copying.MAY_EXPLAIN) {
+      return torn.withSummary(
+              "the high watermark checkpoint of %s is ahead of its log, by %s"
+                  .formatted(
+                      replica.name(), Offsets.named(new OffsetRange(endOffset, highWatermark - 1))))
+          .withDetail(detail.with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true));
     }
     String own =
         "%s lacks %s, below its checkpointed high watermark"
@@ -59,9 +71,6 @@ public record LostCommittedEnds(
                     + "; "
                     + own
                 : own)
-        .withDetail(
-            torn.detail()
-                .with(Detail.Fact.LOST_COMMITTED_END, true)
-                .with(Detail.Fact.END_LOST_ON_ALL, isLostOnAll));
+        .withDetail(detail.with(Detail.Fact.END_LOST_ON_ALL, isLostOnAll));
   }
 }

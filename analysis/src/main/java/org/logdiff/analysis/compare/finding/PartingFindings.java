@@ -130,8 +130,24 @@ public final class PartingFindings {
               "5.4"));
     }
     FindingKind kind = kind(parting.fate());
+    if (parting.fate() == TailFate.SENT_AGAIN) {
+      return builder(
+              kind,
+              parting,
+              "%s has %s in an earlier leader epoch; the later leader has the same records there, so nothing is lost"
+                  .formatted(holder.name(), offsets))
+          .reasoning(steps)
+          .detail(Detail.of(Detail.Fact.SENT_AGAIN))
+          .build();
+    }
+    boolean doControllersKnow =
+        parting.fate() == TailFate.ELECTION_UNKNOWN
+            && context.replicas().get(parting.other()).fetched().isPresent()
+            && !context.cluster().isOnZooKeeper()
+            && context.cluster().leadership().events().isEmpty();
     Finding finding =
         builder(kind, parting, atStart(parting, "%s (%s)".formatted(records, offsets)))
+            .detail(Detail.NONE.with(Detail.Fact.CONTROLLERS_KNOW, doControllersKnow))
             .reasoning(steps)
             .effects(
                 List.of(
@@ -234,6 +250,8 @@ public final class PartingFindings {
               "among them are a transaction's data and its COMMIT, and a producer commits only data that was acknowledged with acks=all";
           case LEADER_CRASHED ->
               "the later leader was elected after a crash, in which it may have lost records that it had acknowledged";
+          case SENT_AGAIN ->
+              "the later leader has batches with the same checksums at the same offsets, as after a producer's retry";
           case STATED_CLEAN ->
               "a leader that was elected cleanly, and lost no data, has everything that was committed";
         };

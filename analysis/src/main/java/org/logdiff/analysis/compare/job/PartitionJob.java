@@ -42,6 +42,7 @@ import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.invariant.ForeignLogs;
 import org.logdiff.analysis.invariant.StoppedBrokers;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -490,6 +491,7 @@ public final class PartitionJob {
                 source.name(), Shown.path(source.directory()), Unreadable.why(e), true));
       }
     }
+    replicas.forEach(replica -> Copying.noteOn(replica).ifPresent(notes::add));
     notes.addAll(CompactedLogStart.notes(replicas, configuration));
   }
 

@@ -4,6 +4,7 @@ import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
 
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
@@ -25,14 +26,29 @@ record NoteWords(Subject subject) {
           note(
               "Run logdiff start on " + broker + ", and follow its plan",
               "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
+      case ASK_WHETHER_RUNNING ->
+          note(
+              "If the brokers were running when they were copied, repeat this command with --brokers-were running",
+              "Were the brokers running? A checkpoint that is copied after a growing log is ahead of that log, just as after a power failure. If they were running, the new answer replaces this plan. If they were down, go on here.");
+      case CHECK_BROKERS_ARE_DOWN ->
+          note(
+              "Check that Kafka is down on these brokers; if it runs, this plan ends, so stop nothing",
+              "The brokers have no clean shutdown file, and no metadata log shows them as fenced. The logs of running brokers end at different offsets only because they were copied at different moments. Compare a running cluster with --bootstrap-server. If only some brokers are down, run logdiff start on their log dirs with that option.");
+      case ASK_CONTROLLERS ->
+          note(
+              "On KRaft, repeat this command with --bootstrap-controller HOST:PORT, and follow that answer",
+              "A leader that stops often keeps a last batch that was never acknowledged. The metadata log shows whether the election was clean, and the truncation then loses no committed record. Go on here only if you cannot reach a controller.");
       case SIMULATE_ALL_STARTS ->
           new AdviceBuilder(
-                  "Before any broker starts, run logdiff start on all log dirs and follow its plan; then compare again")
+                  (subject.findings().stream()
+                              .allMatch(
+                                  each -> each.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY))
+                          ? "If the brokers are down, start none yet:"
+                          : "Before any broker starts,")
+                      + " run logdiff start on all log dirs and follow its plan; then compare again")
               .say(
                   "It only simulates the starts, and plans how to keep the records that some replica still has.",
                   Command.of("logdiff start", Command.DIRS))
-              .say(
-                  "If the files were copied from running brokers, the checkpoints may only be newer than the logs. In that case, compare with --bootstrap-server instead.")
               .build();
       case FIND_METADATA ->
           note(

@@ -98,6 +98,22 @@ public final class BrokerCopies {
             .orElse(Reason.NO_LOG_DIR));
   }
 
+  /**
+   * Whether all nodes stopped together, if some brokers are down. A controller fences a dead broker
+   * within seconds, so metadata logs that still have a crashed broker as unfenced ended with its
+   * crash.
+   */
+  public boolean isWhollyDownWith(Collection<Integer> down) {
+    return down.stream()
+            .anyMatch(
+                node ->
+                    metadata.get().isActive(node)
+                        && !of(node).wasStoppedCleanly()
+                        && !of(node).wasRunning())
+        && nodeIds().stream().filter(node -> metadataEndOf(node).offset() >= 0).count() > 1
+        && nodeIds().stream().map(this::of).noneMatch(BrokerCopy::wasSeenRunning);
+  }
+
   /** The given brokers and controllers. */
   public Set<Integer> nodeIds() {
     return Collections.unmodifiableSet(logDirs.keySet());

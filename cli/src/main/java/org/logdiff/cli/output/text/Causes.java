@@ -426,8 +426,18 @@ public final class Causes {
 
   /** The {@link #certainty}, if the files fit more than one cause or "correct" is not proven. */
   private Optional<String> doubt() {
-    return Stream.concat(openCause().stream(), assumptionsOfCorrect().stream())
+    return Stream.of(openCause(), assumptionsOfCorrect(), assumedCrash())
+        .flatMap(Optional::stream)
         .reduce((first, second) -> first + "; " + second);
+  }
+
+  private Optional<String> assumedCrash() {
+    return causes.stream()
+        .filter(Causes::isGrave)
+        .flatMap(cause -> cause.findings().stream())
+        .filter(placed -> placed.finding().detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
+        .findAny()
+        .map(any -> "a short log is a fault only if its broker was down during the copy");
   }
 
   /** Assumptions about the same partitions share a clause. */

@@ -36,6 +36,7 @@ final class FindingsOfKind implements Cause {
       Comparator.comparing(
           placed -> KindTable.of(placed.finding()),
           Comparator.comparing((KindTable row) -> row.verdict() == Verdict.CONSISTENT)
+              .thenComparing(row -> row.consequence() == Consequence.CRASH_OR_RUNNING_COPY)
               .thenComparing(row -> row.consequence() != Consequence.END_IS_ON_NO_REPLICA));
 
   private final List<PlacedFinding> findings;
@@ -132,6 +133,8 @@ final class FindingsOfKind implements Cause {
           case LOST_ON_ALL_REPLICAS -> "Committed records were lost on all replicas.";
           case MAY_BE_LOST_ON_ALL_REPLICAS -> "An election may have lost committed records.";
           case END_IS_ON_NO_REPLICA -> "Committed records are missing on all compared replicas.";
+          case CRASH_OR_RUNNING_COPY ->
+              "The files fit both a power failure and a copy of running brokers.";
           case SHORT_LOG_CAN_LEAD ->
               "A short log can be elected, and the others would truncate theirs.";
           case SEGMENTS_ARE_MISSING -> SEGMENTS_ARE_MISSING;

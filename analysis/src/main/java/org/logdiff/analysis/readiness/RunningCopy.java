@@ -1,0 +1,78 @@
+package org.logdiff.analysis.readiness;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+
+/**
+ * What the simulated start of a broker means if its files were, or may have been, copied while it
+ * ran.
+ */
+record RunningCopy(BrokerCopy copy) {
+  /** The files of running brokers are copied one after the other, so their logs look short. */
+  private static final Set<Hazard.Cause> OF_LOG_ENDS =
+      EnumSet.of(
+          Hazard.Cause.LEADS_WITH_SHORT_LOG,
+          Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG,
+          Hazard.Cause.MISSING_END,
+          Hazard.Cause.ELECTS_SHORT_LOG,
+          Hazard.Cause.ELECTS_DOUBTFUL_LOG);
+
+  /** Elections and retention go on meanwhile. */
+  private static final Set<Hazard.Cause> OF_OTHER_CHANGES =
+      EnumSet.of(
+          Hazard.Cause.OLDER_THAN_METADATA,
+          Hazard.Cause.FILES_DISAGREE,
+          Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS,
+          Hazard.Cause.MARKED_FOR_DELETION);
+
+  static boolean canCause(Hazard hazard) {
+    return OF_LOG_ENDS.contains(hazard.cause()) || OF_OTHER_CHANGES.contains(hazard.cause());
+  }
+
+  /** In place, the checkpoints are read before the logs, so a log that looks short is short. */
+  boolean isOutdated() {
+    return copy.stillRuns() && copy.reason() != BrokerCopy.Reason.READ_IN_PLACE;
+  }
+
+  /** Empty if the copying explains the finding. */
+  Optional<Finding> judged(Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    if (isOutdated() && hazard != null && canCause(hazard)) {
+      return Optional.empty();
+    }
+    boolean needsCrash =
+        hazard == null
+            ? finding.kind() == FindingKind.START_SKIPS_MARKER
+            : OF_LOG_ENDS.contains(hazard.cause())
+                && hazard.offsets() != null
+                && hazard.offsets().first() > 0;
+    return Optional.of(
+        needsCrash && copy.mayStillRun() && !copy.wasRunning()
+            ? finding.withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true))
+            : finding);
+  }
+
+  /** The files with which a running broker will start do not exist yet. */
+  Optional<NotExamined> note(String broker) {
+    return !copy.stillRuns()
+        ? Optional.empty()
+        : Optional.of(
+            new NotExamined(
+                broker,
+                "the ends of the logs, and the elections",
+                "the broker was running: "
+                    + copy.reason().words()
+                    + ". Run logdiff start when the broker is down"
+                    + (copy.wasSeenRunning()
+                        ? ""
+                        : ". If it is down with just these files, as after a restore, add --brokers-were down"),
+                isOutdated()));
+  }
+}
