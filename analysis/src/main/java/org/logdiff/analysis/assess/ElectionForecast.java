@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
@@ -41,7 +42,7 @@ public record ElectionForecast(
       long committedOffset,
       LeaderEpochs epochs,
       Set<Integer> ledEpochs,
-      boolean wasShutdownClean) {
+      BrokerCopy copy) {
     private int lastEpoch() {
       return epochs.epochAt(endOffset - 1).orElse(-1);
     }
@@ -95,7 +96,7 @@ public record ElectionForecast(
                               .filter(event -> event.leader() == node)
                               .map(PartitionEvent::leaderEpoch)
                               .collect(Collectors.toSet()),
-                          replica.lastStop().isKnownClean())));
+                          replica.copy())));
     }
     Election state = known.elr().isEmpty() ? known : known.afterStops(known.isr());
     return state.hasLeader()
@@ -168,7 +169,7 @@ public record ElectionForecast(
 
   /** A broker that was not given counts as stopped cleanly, so that it stays eligible. */
   public boolean wasShutdownClean(int node) {
-    return !logs.containsKey(node) || logs.get(node).wasShutdownClean;
+    return !logs.containsKey(node) || logs.get(node).copy.wasStoppedCleanly();
   }
 
   /** The elections that a broker's start sets off, if any of some brokers may start before it. */
@@ -224,7 +225,7 @@ public record ElectionForecast(
                 log -> leader.ledEpochs.contains(log.epochs.epochAt(firstOffset).orElse(-1)))) {
       return Stake.LIKELY_COMMITTED;
     } // b
-    return elected.way() == Election.Way.FROM_ISR_OR_ELR && leader.wasShutdownClean
+    return elected.way() == Election.Way.FROM_ISR_OR_ELR && leader.copy.wasStoppedCleanly()
         ? Stake.UNCOMMITTED
         : Stake.POSSIBLY_COMMITTED; // d, c
   }

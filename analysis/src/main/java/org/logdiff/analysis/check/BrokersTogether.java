@@ -20,8 +20,6 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.copy.BrokerCopies;
@@ -100,27 +98,6 @@ final class BrokersTogether {
     for (ReplicaJob job : ofGroups) {
       Optional.ofNullable(misplaced.remove(job.source().partition().toString()))
           .ifPresent(job::addFindings);
-    }
-  }
-
-  /** A replica that is only behind must not be called stuck. */
-  void withdrawEndedLosses() {
-    replicas.stream()
-        .filter(job -> job.losses().isPresent())
-        .collect(Collectors.groupingBy(job -> job.source().partition()))
-        .values()
-        .forEach(BrokersTogether::withdrawAmong);
-  }
-
-  private static void withdrawAmong(List<ReplicaJob> ofPartition) {
-    for (ReplicaJob job : ofPartition) {
-      ReplicaLosses own = job.losses().orElseThrow();
-      for (LostOnAll loss : own.losses()) {
-        ofPartition.stream()
-            .filter(other -> own.isEndedOn(other.losses().orElseThrow(), loss))
-            .findFirst()
-            .ifPresent(other -> job.withdraw(loss, other.source().name()));
-      }
     }
   }
 

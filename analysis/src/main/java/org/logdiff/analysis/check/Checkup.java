@@ -200,7 +200,7 @@ public final class Checkup {
     List<CheckedPartition> partitions = new ArrayList<>();
     ClusterIds clusters = new ClusterIds();
     together.removeIf(brokers -> clusterIdOf(brokers.first()).isEmpty());
-    together.forEach(BrokersTogether::withdrawEndedLosses);
+
     together.forEach(BrokersTogether::addMisplacedGroups);
     for (BrokerJob job : jobs) {
       logDirs(job.broker(), job.metadata(), logDirsBeside(job.broker(), targets.brokers()))

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.invariant.Contradiction;
@@ -29,7 +32,6 @@ import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
-import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
@@ -51,7 +53,7 @@ final class Coordinator {
   private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
   private final Map<Path, Contradiction> contradictions = new ConcurrentHashMap<>();
   private final Set<Path> withOpenTransaction = ConcurrentHashMap.newKeySet();
-  private final Map<Path, ReplicaLosses> lossesByReplica = new ConcurrentHashMap<>();
+
   private Outlooks outlooks;
 
   /** The log dirs of the cluster's other brokers. */
@@ -132,6 +134,10 @@ final class Coordinator {
       List<ProducerState> open,
       WalkedLog replay)
       throws IOException {
+    Predicate<ProducerState> mayHaveMissedMarker =
+        producer ->
+            producer.endEpoch() > producer.openEpoch()
+                || replay.gaps().intersects(producer.openLastOffset(), replica.logEndOffset());
     Set<Long> suspects =
         open.stream()
             .filter(
@@ -139,12 +145,20 @@ final class Coordinator {
                     outlooks()
                             .mayShowHanging(
                                 source.partition(), producer.producerId(), producer.openEpoch())
-                        || producer.endEpoch() > producer.openEpoch()
-                        || replay
-                            .gaps()
-                            .intersects(producer.openLastOffset(), replica.logEndOffset()))
+                        || mayHaveMissedMarker.test(producer))
             .map(ProducerState::producerId)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    // A replica may have missed the marker in a gap, whatever a longer log has later.
+    suspects.removeAll(
+        endedAhead(
+            source,
+            replica,
+            metadata,
+            open.stream()
+                .filter(
+                    each -> suspects.contains(each.producerId()) && !mayHaveMissedMarker.test(each))
+                .map(ProducerState::producerId)
+                .collect(Collectors.toSet())));
     if (suspects.isEmpty()) {
       return List.of();
     }
@@ -191,13 +205,20 @@ final class Coordinator {
 
   /** The markers that all replicas lack. The outcome may be on any broker that was given. */
   LostOnAllCheck.Judged lostOnAll(
-      ReplicaSource source,
-      Replica replica,
-      ClusterMetadataLog metadata,
-      List<InterruptedData> interrupted)
+      ReplicaSource source, Replica replica, ClusterMetadataLog metadata, List<InterruptedData> all)
       throws IOException {
     TopicPartition partition = source.partition();
     LeaderHistory history = LeaderHistory.of(metadata, partition, List.of(source));
+    Set<Long> ended =
+        endedAhead(
+            source,
+            replica,
+            metadata,
+            LostOnAllJudge.suspects(all, history).stream()
+                .filter(InterruptedData::isOpen)
+                .map(InterruptedData::producerId)
+                .collect(Collectors.toSet()));
+    List<InterruptedData> interrupted = InterruptedData.withoutOpenOf(ended, all);
     List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted, history);
     if (suspects.isEmpty()) {
       return new LostOnAllCheck.Judged(List.of(), List.of(), List.of());
@@ -208,11 +229,7 @@ final class Coordinator {
         ReplicaAge.of(replica, -1, copies.inSyncUntilMs(replica, partition, metadata)).inSyncMs();
     ReplicaEnd end = ReplicaEnd.of(replica, inSyncMs, interrupted);
     List<LostOnAll> losses = ofCluster().lostOnAll(partition, history, interrupted, List.of(end));
-    List<InterruptedData> withData =
-        suspects.stream()
-            .filter(data -> data.remains() != InterruptedData.Remains.NOTHING)
-            .toList();
-    lossesByReplica.put(source.directory(), new ReplicaLosses(end, withData, losses));
+
     if (losses.stream().noneMatch(LostOnAll::isOpen)) {
       return new LostOnAllCheck.Judged(losses, List.of(), leaderless);
     }
@@ -232,8 +249,17 @@ final class Coordinator {
     return new LostOnAllCheck.Judged(losses, open, leaderless);
   }
 
-  Optional<ReplicaLosses> lossesIn(ReplicaSource source) {
-    return Optional.ofNullable(lossesByReplica.get(source.directory()));
+  private Set<Long> endedAhead(
+      ReplicaSource source, Replica replica, ClusterMetadataLog metadata, Set<Long> producerIds)
+      throws IOException {
+    if (producerIds.isEmpty()) {
+      return Set.of();
+    }
+    try (PartitionImage state =
+        PartitionImage.open(
+            source.partition(), copies.sourcesOf(source.partition()), metadata, GivenConfig.NONE)) {
+      return state.endedAhead(replica, producerIds);
+    }
   }
 
   boolean hasOpenTransaction(ReplicaSource source) {

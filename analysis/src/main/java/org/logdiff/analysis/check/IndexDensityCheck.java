@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.FindingKind;
@@ -177,6 +178,11 @@ final class IndexDensityCheck implements IndexCheck {
 
   private void sparse(WalkedBatch batch) {
     isTold = true;
+    if (indexedPosition == Long.MAX_VALUE
+        && Copying.mayExplainMissingEntry(
+            replica, batch.baseOffset(), batch.header().maxTimestamp())) {
+      return;
+    }
     Path file = file(LogFileName.Kind.OFFSET_INDEX);
     findings.add(
         findings

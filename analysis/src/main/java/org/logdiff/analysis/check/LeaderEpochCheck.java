@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import java.util.OptionalInt;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -112,7 +113,9 @@ final class LeaderEpochCheck implements BatchCheck {
       outOfOrder(first, before, first, batches);
     } else if (after != null && epoch(after) < epoch(first)) {
       outOfOrder(first, first, after, batches);
-    } else {
+    } else if (epoch(first) <= checkpoint.latest().orElse(Integer.MAX_VALUE)
+        || !Copying.mayExplainMissingEntry(
+            findings.context().replica(), first.baseOffset(), Long.MAX_VALUE)) {
       mismatch();
     }
     before = latest;

@@ -16,9 +16,6 @@ import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.transaction.health.LostOnAllFindings;
-import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
@@ -82,33 +79,7 @@ final class ReplicaJob {
 
   /** After {@link #run}: adds findings that need the logs of other partitions. */
   void addFindings(List<Finding> more) {
-    setFindings(Stream.concat(checked.findings().stream(), more.stream()));
-  }
-
-  /** After {@link #run}: the markers that the replica shows to be lost on all replicas. */
-  Optional<ReplicaLosses> losses() {
-    return checked().flatMap(any -> coordinator.lossesIn(source()));
-  }
-
-  /**
-   * After {@link #run}: takes back the finding about a loss whose later marker another replica has.
-   */
-  void withdraw(LostOnAll loss, String otherReplica) {
-    int count = checked.findings().size();
-    setFindings(checked.findings().stream().filter(each -> !LostOnAllFindings.isAbout(loss, each)));
-    if (checked.findings().size() < count) {
-      notes.add(
-          new NotExamined(
-              source().name(),
-              "the effect of producer %d's lost marker in %s"
-                  .formatted(loss.producerId(), Shown.partition(source().partition())),
-              "this replica is behind %s, where a later marker has ended the transaction that begins at offset %d"
-                  .formatted(otherReplica, loss.offsets().first()),
-              false));
-    }
-  }
-
-  private void setFindings(Stream<Finding> findings) {
+    Stream<Finding> findings = Stream.concat(checked.findings().stream(), more.stream());
     checked =
         new CheckedPartition(
             checked.partition(),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -139,7 +140,9 @@ final class TransactionIndexCheck implements BatchCheck {
   private boolean mayStillBeIndexed(WalkedBatch abort) {
     return open.isEmpty()
         && !replica.lastStop().wasClean().orElse(true)
-        && abort.baseOffset() >= replica.highWatermark().orElse(Long.MAX_VALUE)
+        && (abort.baseOffset() >= replica.highWatermark().orElse(Long.MAX_VALUE)
+            || Copying.mayExplainMissingEntry(
+                replica, abort.baseOffset(), abort.header().maxTimestamp()))
         && abort.baseOffset() >= replica.segments().get(replica.segments().size() - 1).baseOffset();
   }
 
@@ -217,7 +220,7 @@ final class TransactionIndexCheck implements BatchCheck {
     }
     Optional<BatchLocator.Located> batch = locator.holding(replica, offset);
     return batch.isEmpty()
-        ? offset <= replica.logEndOffset()
+        ? offset <= replica.logEndOffset() || replica.copy().wasRunning()
         : (batch.get().header().baseOffset() == offset
             && batch.get().header().isTransactional()
             && !batch.get().header().isControl()
@@ -265,7 +268,9 @@ final class TransactionIndexCheck implements BatchCheck {
     }
     for (Numbered entry : open.values()) {
       if (isOfUnflushedTail(entry)) {
-        torn(entry);
+        if (Copying.ofFileAhead(replica, entry.in().file()) != Copying.EXPLAINS) {
+          torn(entry);
+        }
       } else if (!state.hides(entry.entry().lastOffset(), entry.entry().lastOffset())) {
         unfounded(entry);
       }
@@ -301,7 +306,8 @@ final class TransactionIndexCheck implements BatchCheck {
   private boolean isOfUnflushedTail(Numbered entry) {
     Replica replica = findings.context().replica();
     return entry.entry().lastOffset() >= replica.logEndOffset()
-        && entry.entry().lastOffset() >= replica.lastStop().recoveryPoint().orElse(0)
+        && (entry.entry().lastOffset() >= replica.lastStop().recoveryPoint().orElse(0)
+            || Copying.ofFileAhead(replica, entry.in().file()) != Copying.RULED_OUT)
         && !replica.lastStop().wasClean().orElse(true)
         && LogFileName.parse(entry.in().file().getFileName().toString()).offset().orElse(-1)
             == replica.segments().get(replica.segments().size() - 1).baseOffset();

@@ -111,7 +111,7 @@ public final class SafeElection {
     return brokers(way -> way.excluded.stream().filter(way::runs));
   }
 
-  /** The excluded brokers that are taken for crashed. A copy of a running broker looks the same. */
+  /** The excluded brokers that are taken for crashed, although nothing shows that. */
   public List<Broker> perhapsRunning() {
     return brokers(
         way ->
@@ -120,7 +120,7 @@ public final class SafeElection {
                     node ->
                         !way.runs(node)
                             && way.forecast.logs().containsKey(node)
-                            && !way.forecast.wasShutdownClean(node)));
+                            && way.forecast.logs().get(node).copy().mayStillRun()));
   }
 
   public List<Broker> toStart() {

@@ -13,26 +13,19 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.Hazard;
-import org.logdiff.analysis.check.start.BrokerTexts;
+import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.check.start.ElectionHazard;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.PartitionCopy;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.ReplicaOpener;
-import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
-import org.logdiff.analysis.witness.TopicHistory;
-import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.privacy.Shown;
 
 /** The elections that the start of one broker sets off, and what all replicas then truncate. */
@@ -45,7 +38,7 @@ final class StartElections {
   private final GivenConfig given;
   private final ShortLogs rule;
   private final int node;
-  private final Map<Path, LogDir> logDirs = new HashMap<>();
+
   private final Map<String, ElectionForecast> forecasts = new HashMap<>();
   private final List<TopicPartition> withUnseenLeader = new ArrayList<>();
   private final List<TopicPartition> afterUnseenElection = new ArrayList<>();
@@ -91,7 +84,12 @@ final class StartElections {
     boolean isBeforeFencing =
         known.get().hasLeader()
             && known.get().isr().size() > 1
-            && (cluster.isWhollyDown() || cluster.starting().containsAll(known.get().isr()));
+            && (cluster.isWhollyDown()
+                || known.get().isr().stream()
+                    .allMatch(
+                        each ->
+                            cluster.starting().contains(each)
+                                && !cluster.copies().of(each).stillRuns()));
     if (isBeforeFencing || cluster.isWhollyDown()) {
       state = state.afterStops(state.replicas());
     }
@@ -221,41 +219,10 @@ final class StartElections {
 
   private Optional<ElectionForecast> forecast(TopicPartition partition, Election state)
       throws IOException {
-    List<Replica> replicas = new ArrayList<>();
-    try {
-      for (BrokerLogDirs broker : cluster.nodes()) {
-        for (LogDirectory listing : broker.listings()) {
-          Path directory = listing.path().resolve(partition.toString());
-          if (broker.inUse(partition).equals(Optional.of(directory))) {
-            LogDir logDir =
-                logDirs.computeIfAbsent(listing.path(), any -> LogDir.readQuietly(listing));
-            open(new ReplicaSource(broker.name(), logDir, directory, partition))
-                .ifPresent(replicas::add);
-          }
-        }
-      }
-      return ElectionForecast.of(state, history(partition), replicas);
-    } finally {
-      for (Replica replica : replicas) {
-        replica.close();
-      }
-    }
-  }
-
-  /** Empty for a log that cannot be read, or that an earlier topic of this name has left. */
-  private Optional<Replica> open(ReplicaSource source) {
-    try {
-      Optional<KafkaUuid> topicId =
-          cluster.metadata().topic(source.partition().topic()).map(TopicHistory::topicId);
-      boolean isOfOtherTopic =
-          BrokerTexts.topicIdIfAny(view, source.directory())
-              .filter(id -> !topicId.orElse(id).equals(id))
-              .isPresent();
-      return isOfOtherTopic
-          ? Optional.empty()
-          : ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>());
-    } catch (IOException e) {
-      return Optional.empty(); // the report lists the files that could not be read
+    try (PartitionImage opened =
+        PartitionImage.open(
+            partition, cluster.copies().sourcesOf(partition), cluster.metadata(), given)) {
+      return opened.electionFrom(state);
     }
   }
 

@@ -16,6 +16,9 @@ import org.logdiff.format.layout.LogDirectory;
  */
 public record BrokerCopy(
     Reason reason, long fromMs, long untilMs, boolean isActive, boolean hasStartedSince) {
+  /** Files whose times are closer than this can come from one round of copying. */
+  public static final long ONE_COPYING_MS = 15 * 60_000;
+
   /** The state of the broker while its files were copied or read. */
   public enum State {
     RUNNING,

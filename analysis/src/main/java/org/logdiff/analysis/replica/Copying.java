@@ -35,24 +35,44 @@ public enum Copying {
    */
   public static Copying ofFileAhead(Replica replica, Path file) {
     if (replica.copy().hasFileTimes() || replica.inventory().has(EvidenceKind.FILE_TIMES)) {
-      Path log = replica.segments().get(replica.segments().size() - 1).log().path();
-      if (!replica.copy().wasSeenRunning() && isLater(replica.view(), log, file)) {
+      long fileMs = modifiedMs(replica.view(), file);
+      if (!replica.copy().wasSeenRunning()
+          && fileMs >= 0
+          && modifiedMs(replica.view(), activeLog(replica)) > fileMs + SAME_TIME_MS) {
         return RULED_OUT;
       }
     }
     return of(replica.copy());
   }
 
-  private static boolean isLater(EvidenceView view, Path file, Path than) {
+  private static Path activeLog(Replica replica) {
+    return replica.segments().get(replica.segments().size() - 1).log().path();
+  }
+
+  /** -1 if unknown. */
+  private static long modifiedMs(EvidenceView view, Path file) {
     try {
-      DirectoryEntry one = view.describe(file);
-      DirectoryEntry other = view.describe(than);
-      return one != null
-          && other != null
-          && one.lastModifiedMs() > other.lastModifiedMs() + SAME_TIME_MS;
+      DirectoryEntry entry = view.describe(file);
+      return entry == null ? -1 : entry.lastModifiedMs();
     } catch (IOException e) {
-      return false; // the report lists the files that could not be read
+      return -1; // the report lists the files that could not be read
     }
+  }
+
+  /**
+   * Whether a file that lacks the entry of a batch can merely have been copied before that batch
+   * was written. After a crash instead, log recovery adds the entry.
+   *
+   * @param writtenMs the batch's timestamp if a broker has set it; otherwise {@code Long.MAX_VALUE}
+   */
+  public static boolean mayExplainMissingEntry(Replica replica, long offset, long writtenMs) {
+    BrokerCopy copy = replica.copy();
+    return copy.mayHaveRun()
+        && copy.reason() != BrokerCopy.Reason.READ_IN_PLACE
+        && replica.segmentOf(offset) == replica.segments().size() - 1
+        && writtenMs
+            > (copy.hasFileTimes() ? copy.fromMs() : modifiedMs(replica.view(), activeLog(replica)))
+                - BrokerCopy.ONE_COPYING_MS;
   }
 
   /** For a difference that any running broker can cause. */

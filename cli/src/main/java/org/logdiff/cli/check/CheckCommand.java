@@ -9,6 +9,7 @@ import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.examination.CheckedTruncations;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.readiness.PlannedStarts;
@@ -110,7 +111,11 @@ public final class CheckCommand extends ConsoleCommand {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Result<CheckReport> found;
     try (ProgressLine progress = console.progress()) {
-      found = Checkup.result(console.view(), request, console.brokerNames(), progress);
+      found =
+          new CheckedTruncations(console.view(), request, console.brokerNames())
+              .addedTo(
+                  Checkup.result(console.view(), request, console.brokerNames(), progress),
+                  progress);
     }
     form.reportFailures(
         console,

@@ -7,7 +7,6 @@ import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
-import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
@@ -143,12 +142,9 @@ public interface ClusterWord {
 
   /** Empty unless an election is in sight. A running cluster's leader overrules the files. */
   default Optional<ElectionForecast> forecast(TopicPartition partition, List<Replica> replicas) {
-    GivenConfig given = configuration().given();
-    return (isOnZooKeeper()
-            ? leadership().electionOnZooKeeper(partition, given)
-            : leadership().election(partition, given))
-        .filter(state -> !state.isOutdatedBy(given.described(partition)))
-        .flatMap(state -> ElectionForecast.of(state, leadership().events(), replicas));
+    return leadership()
+        .stateOf(partition, configuration().given(), isOnZooKeeper(), replicas)
+        .nextElection();
   }
 
   /** Of a replica in the ISR. */

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
@@ -166,15 +166,9 @@ public final class Leadership {
         .sum();
   }
 
-  /** The controller's last state; empty unless the metadata log was read to its end. */
-  Optional<Election> election(TopicPartition partition, GivenConfig given) {
-    return Election.of(partition, metadata, given)
-        .filter(any -> metadata.isReadToTheEnd() && !events.isEmpty());
-  }
-
-  /** The same by a description. */
-  Optional<Election> electionOnZooKeeper(TopicPartition partition, GivenConfig given) {
-    return Election.onZooKeeper(partition, metadata, given);
+  PartitionImage stateOf(
+      TopicPartition partition, GivenConfig given, boolean isOnZooKeeper, List<Replica> replicas) {
+    return PartitionImage.of(partition, metadata, given, isOnZooKeeper, events, replicas);
   }
 
   /** See {@link LeaderHistory#maySkipMarkers(ClusterMetadataLog)}. */

@@ -283,7 +283,7 @@ final class LogStarts {
 
   private static boolean wasCopiedBefore(Replica replica, long timeMs) throws IOException {
     long copiedMs =
-        MetadataLogEnd.timestampMs(replica.view(), replica.directory().resolveSibling(""));
+        MetadataLogEnd.in(replica.view(), replica.directory().resolveSibling("")).timestampMs();
     return 0 <= copiedMs && copiedMs < timeMs;
   }
 }

@@ -206,12 +206,6 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
             : outlook.lostOnAll().stream().noneMatch(loss::isSame));
   }
 
-  /** Whether a finding is the error that this class has made of a loss. */
-  public static boolean isAbout(LostOnAll loss, Finding finding) {
-    return finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
-        && finding.summary().equals(loss.summary());
-  }
-
   /** The sentence about the cause, of a finding that this class has made. */
   public static String causeOf(Finding finding) {
     return finding.reasoning().get(finding.reasoning().size() - 1).statement();

@@ -146,6 +146,14 @@ public record InterruptedData(
     return id -> producerIds.contains(OTHER_PRODUCERS) || producerIds.contains(id);
   }
 
+  /** Without the open data of some producers. */
+  public static List<InterruptedData> withoutOpenOf(
+      Set<Long> producerIds, List<InterruptedData> all) {
+    return all.stream()
+        .filter(data -> !data.isOpen() || !producerIds.contains(data.producerId))
+        .toList();
+  }
+
   public boolean isOpen() {
     return nextMarker == null;
   }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -57,17 +56,6 @@ public record ReplicaEnd(
         Map.copyOf(epochs),
         Set.copyOf(kept),
         replica.leaderEpochs());
-  }
-
-  /**
-   * Whether another log begins with this one, and no later election has made this one the leader's.
-   */
-  boolean isContinuedBy(ReplicaEnd other) {
-    OptionalInt lastEpoch = leaderEpochs.epochAt(logEndOffset - 1);
-    return other.logEndOffset > logEndOffset
-        && lastEpoch.isPresent()
-        && lastEpoch.equals(other.leaderEpochs.epochAt(logEndOffset - 1))
-        && !knowsLaterLeaderThan(other);
   }
 
   /** If so, the other replica may have to truncate the batches that only its log has. */

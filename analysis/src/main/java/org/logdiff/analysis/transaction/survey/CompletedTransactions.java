@@ -21,11 +21,15 @@ public final class CompletedTransactions {
 
   private CompletedTransactions() {}
 
-  /** Whether the replica's broker was the last leader, and has shut down cleanly. */
+  /**
+   * Whether the replica's broker was the last leader, has shut down cleanly, and does not run
+   * again.
+   */
   public static boolean appliesTo(ReplicaSource source, ClusterMetadataLog metadata) {
     Optional<Integer> nodeId = source.logDir().nodeId();
     return nodeId.isPresent()
-        && source.logDir().stoppedCleanly().orElse(false)
+        && source.logDir().copy().wasStoppedCleanly()
+        && !(source.logDir().copy().hasStartedSince() && source.logDir().copy().isActive())
         && LogWitnesses.lastLeadership(
                 LogWitnesses.historyOf(metadata, source.partition(), Optional.empty()))
             .map(PartitionEvent::leader)

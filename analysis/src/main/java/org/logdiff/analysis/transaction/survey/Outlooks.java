@@ -212,7 +212,7 @@ public final class Outlooks {
   }
 
   /** Only then may the records' timestamps choose among the markers of other partitions. */
-  private static boolean hadMarker(OpenData data) {
+  static boolean hadMarker(OpenData data) {
     return data.has(OpenData.Sign.COMPACTED_AFTER)
         || data.has(OpenData.Sign.MARKER_MISSED)
         || data.has(OpenData.Sign.CLEANER_PASSED);

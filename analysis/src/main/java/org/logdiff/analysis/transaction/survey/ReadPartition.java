@@ -19,7 +19,6 @@ import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
-import org.logdiff.analysis.transaction.leaderless.ReplicaLosses;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /**
@@ -66,7 +65,10 @@ record ReadPartition(
             .filter(end -> end.logEndOffset() <= replica.facts().logEndOffset())
             .toList();
     return outlooks.lostOnAll(
-        replica.source().partition(), history, replica.facts().interrupted(), ends);
+        replica.source().partition(),
+        history,
+        InterruptedData.withoutOpenOf(replica.endedAhead(), replica.facts().interrupted()),
+        ends);
   }
 
   /**
@@ -135,6 +137,9 @@ record ReadPartition(
     List<Outlook> open = new ArrayList<>();
     List<LostOnAll> lost = lostOnAll(replica, outlooks);
     for (OpenData data : replica.facts().open()) {
+      if (replica.endedAhead().contains(data.producerId())) {
+        continue;
+      }
 
       Outlooks.Judged judged =
           outlooks.of(replica.source(), replica.facts(), shortIsr, lost, data, false);
@@ -145,24 +150,9 @@ record ReadPartition(
               judged.outlook(),
               judged.exhibits())
           .ifPresent(each -> notes.add(each.openNote(replica.broker().name())));
-      if (!isEndedElsewhere(replica, judged.outlook().lostOnAll(), outlooks)) {
-        withOtherReplicas(replica, judged.outlook()).ifPresent(open::add);
-      }
+      withOtherReplicas(replica, judged.outlook()).ifPresent(open::add);
     }
     return open;
-  }
-
-  private boolean isEndedElsewhere(ReadReplica replica, List<LostOnAll> open, Outlooks outlooks) {
-    ReplicaLosses own =
-        new ReplicaLosses(replica.facts().end(), replica.facts().interrupted(), open);
-    return !open.isEmpty()
-        && replicas.stream()
-            .filter(other -> other.facts().logEndOffset() > replica.facts().logEndOffset())
-            .map(
-                other ->
-                    new ReplicaLosses(
-                        other.facts().end(), other.facts().interrupted(), shownBy(other, outlooks)))
-            .anyMatch(other -> open.stream().allMatch(loss -> own.isEndedOn(other, loss)));
   }
 
   /**

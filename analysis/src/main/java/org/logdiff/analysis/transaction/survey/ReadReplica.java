@@ -3,9 +3,13 @@ package org.logdiff.analysis.transaction.survey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
@@ -21,8 +25,12 @@ import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.format.privacy.Shown;
 
-/** One replica of a partition, read. */
-record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
+/**
+ * One replica of a partition, read.
+ *
+ * @param endedAhead see {@link PartitionImage#endedAhead}
+ */
+record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts, Set<Long> endedAhead) {
 
   /**
    * @param notes takes what was not examined
@@ -32,6 +40,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
       ReplicaSource source,
       LeaderHistory history,
       ToLongFunction<Replica> inSyncUntilMs,
+      Supplier<PartitionImage> partition,
       TransactionSurvey.Progress progress,
       List<NotExamined> notes,
       List<String> failures) {
@@ -68,7 +77,10 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
             .ifPresent(notes::add);
         return Optional.of(
             new ReadReplica(
-                source, new Broker(source.name(), replica.nodeId().orElse(null)), facts));
+                source,
+                new Broker(source.name(), replica.nodeId().orElse(null)),
+                facts,
+                endedAhead(replica, facts, partition)));
       }
     } catch (IOException e) {
       failures.add(Shown.path(source.directory()) + ": " + Unreadable.why(e));
@@ -77,7 +89,23 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
   }
 
   ReadReplica onlyOpen(LeaderHistory history) {
-    return new ReadReplica(source, broker, facts.onlyOpen(history));
+    return new ReadReplica(source, broker, facts.onlyOpen(history), endedAhead);
+  }
+
+  /** A replica may have missed the marker in a gap, whatever a longer log has later. */
+  private static Set<Long> endedAhead(
+      Replica replica, ReplicaFacts facts, Supplier<PartitionImage> partition) throws IOException {
+    Set<Long> open =
+        facts.open().stream()
+            .filter(data -> !Outlooks.hadMarker(data))
+            .map(OpenData::producerId)
+            .collect(Collectors.toSet());
+    if (open.isEmpty()) {
+      return Set.of();
+    }
+    try (PartitionImage state = partition.get()) {
+      return state.endedAhead(replica, open);
+    }
   }
 
   /** By more than two copies of running brokers differ. */

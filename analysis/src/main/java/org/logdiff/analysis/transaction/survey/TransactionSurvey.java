@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
@@ -248,6 +249,7 @@ public final class TransactionSurvey {
               copies.settled(source),
               history,
               replica -> copies.inSyncUntilMs(replica, job.partition, metadata),
+              () -> PartitionImage.open(job.partition, job.sources, metadata, GivenConfig.NONE),
               progress,
               job.notes,
               job.failures)

@@ -27,20 +27,20 @@ import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
  * Decides what the copy of each given broker is, for all commands. A broker is examined at the
  * first question about it. Serves several threads.
  */
 public final class BrokerCopies {
-  /** Files whose times are closer than this can come from one round of copying. */
-  static final long ONE_COPYING_MS = 15 * 60_000;
 
   private final EvidenceView view;
   private final Supplier<ClusterMetadataLog> metadata;
   private final Map<Integer, List<LogDirectory>> logDirs = new TreeMap<>();
   private final Map<Integer, MetadataLogEnd> ends = new ConcurrentHashMap<>();
   private final Map<Integer, BrokerCopy> byHeartbeats = new ConcurrentHashMap<>();
+  private final Map<Path, LogDir> read = new ConcurrentHashMap<>();
   private final Map<Integer, Boolean> isWriting = new ConcurrentHashMap<>();
 
   /**
@@ -119,7 +119,24 @@ public final class BrokerCopies {
     return Collections.unmodifiableSet(logDirs.keySet());
   }
 
-  public List<LogDirectory> logDirsOf(int nodeId) {
+  /** The directories in use of a partition, on all given brokers. They have no names. */
+  public List<ReplicaSource> sourcesOf(TopicPartition partition) {
+    PartitionDirectoryName name = PartitionDirectoryName.parse(partition.toString()).orElseThrow();
+    return logDirs.values().stream()
+        .flatMap(List::stream)
+        .filter(listing -> Collections.binarySearch(listing.partitions(), name) >= 0)
+        .map(
+            listing ->
+                settled(
+                    new ReplicaSource(
+                        "",
+                        read.computeIfAbsent(listing.path(), any -> LogDir.readQuietly(listing)),
+                        listing.path().resolve(partition.toString()),
+                        partition)))
+        .toList();
+  }
+
+  private List<LogDirectory> logDirsOf(int nodeId) {
     return logDirs.getOrDefault(nodeId, List.of());
   }
 
@@ -166,7 +183,7 @@ public final class BrokerCopies {
                 other ->
                     other.wasRunning()
                         && other.untilMs() <= copy.untilMs()
-                        && copy.fromMs() < other.untilMs() + ONE_COPYING_MS);
+                        && copy.fromMs() < other.untilMs() + BrokerCopy.ONE_COPYING_MS);
   }
 
   private boolean watch(int nodeId) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -55,7 +56,7 @@ final class RestartSigns {
         && meta != null
         && meta.lastModifiedMs() < stoppedMs - SAME_TIME_MS
         && Math.abs(recoveryPoints.lastModifiedMs() - stoppedMs) <= SAME_TIME_MS
-        && writtenMs > stoppedMs - BrokerCopies.ONE_COPYING_MS;
+        && writtenMs > stoppedMs - BrokerCopy.ONE_COPYING_MS;
   }
 
   private static boolean isPreallocated(EvidenceView view, Optional<LogFile> index)

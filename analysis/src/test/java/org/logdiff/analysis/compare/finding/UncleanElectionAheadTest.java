@@ -9,6 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.ElectionForecast;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.LeaderEpochs;
 
 /** Broker 1 leads alone up to offset 8, and broker 2 was killed and ends at offset 6. */
@@ -41,9 +42,15 @@ class UncleanElectionAheadTest {
             running.afterStop(1),
             Map.of(
                 1,
-                new ElectionForecast.Log(8, highWatermark, epochs, Set.of(0), false),
+                new ElectionForecast.Log(
+                    8,
+                    highWatermark,
+                    epochs,
+                    Set.of(0),
+                    BrokerCopy.because(BrokerCopy.Reason.FENCED)),
                 2,
-                new ElectionForecast.Log(6, 5, epochs, Set.of(), false)),
+                new ElectionForecast.Log(
+                    6, 5, epochs, Set.of(), BrokerCopy.because(BrokerCopy.Reason.FENCED))),
             true,
             List.of(),
             List.of());
