@@ -313,7 +313,7 @@ public final class ClusterComparison {
         partition,
         missing.count() == 0 ? 0 : missing.count() + held.size(),
         missing
-            .note()
+            .note(node -> witnesses.copies().hasMovedDuringCopy(partition, node))
             .filter(NotExamined::leavesVerdictOpen)
             .map(
                 note ->

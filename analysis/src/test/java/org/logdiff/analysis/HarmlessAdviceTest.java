@@ -151,8 +151,6 @@ class HarmlessAdviceTest {
                     log.resolveSibling("leader-epoch-checkpoint"), "0\n2\n0 0\n1 1\n");
               }
             });
-    // Without metadata nothing says that the old leader's batch was not committed.
-    assertEquals(
-        List.of("possibly-committed-tail on kafka1 at 1"), ComparedHistory.findings(report));
+    assertEquals(List.of("diverged-tail on kafka1 at 1"), ComparedHistory.findings(report));
   }
 }

@@ -97,8 +97,9 @@ class RunningCopyLawTest {
                       alarmsOf(answer),
                       command + (isStated ? ", as stated: " : ": ") + copy.history));
           PartitionReport report = compared.report().partitions().get(0);
+          // Without the metadata log, a change of leader during a transaction can stay in doubt.
           assertTrue(
-              !isStated || report.verdict() == Verdict.CONSISTENT,
+              !isStated || !hasMetadata(seed) || report.verdict() == Verdict.CONSISTENT,
               () -> ComparedHistory.findings(report) + " " + report.notExamined());
         }
       }
@@ -122,6 +123,10 @@ class RunningCopyLawTest {
               .collect(Collectors.toSet()),
           copy.history);
     }
+  }
+
+  private static boolean hasMetadata(int seed) {
+    return seed % 3 != 0;
   }
 
   /** A plan that first checks that the brokers are down ends there. */
@@ -161,7 +166,7 @@ class RunningCopyLawTest {
         moments.add(life.files(Knowledge.METADATA));
       }
       Map<String, byte[]> files = copied(moments, random);
-      files.keySet().removeIf(file -> seed % 3 == 0 && file.contains("__cluster_metadata"));
+      files.keySet().removeIf(file -> !hasMetadata(seed) && file.contains("__cluster_metadata"));
       files.keySet().removeIf(file -> file.endsWith(CleanShutdownMarker.FILE_NAME));
       history = steps.toString().replaceAll("v+", "v");
       nowMs = life.aftermath().nowMs();

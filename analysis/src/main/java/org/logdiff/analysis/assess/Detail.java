@@ -196,6 +196,8 @@ public record Detail(
     END_LOST_ON_ALL,
     /** The finding holds only if the brokers were down, and the files do not show that. */
     MAY_BE_OF_RUNNING_COPY,
+    /** A running broker may have created or renamed the file after its directory was listed. */
+    MAY_HAVE_ESCAPED_COPY,
     /** The controllers of a running cluster know whether the records were committed. */
     CONTROLLERS_KNOW,
     /** The later leader has the same batches at the same offsets. */

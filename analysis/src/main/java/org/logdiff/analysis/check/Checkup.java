@@ -203,7 +203,7 @@ public final class Checkup {
 
     together.forEach(BrokersTogether::addMisplacedGroups);
     for (BrokerJob job : jobs) {
-      logDirs(job.broker(), job.metadata(), logDirsBeside(job.broker(), targets.brokers()))
+      logDirs(job, logDirsBeside(job.broker(), targets.brokers()))
           .forEach(logDir -> logDirs.add(planned(logDir, job.broker())));
       for (ReplicaJob replica : job.replicas()) {
         failures.addAll(replica.failures());
@@ -404,11 +404,12 @@ public final class Checkup {
     return broker.paths().stream().findFirst().flatMap(logDir -> LogDir.clusterIdIn(view, logDir));
   }
 
-  private List<CheckedLogDir> logDirs(
-      CheckTargets.Broker broker, ClusterMetadataLog metadata, List<Path> others) {
+  private List<CheckedLogDir> logDirs(BrokerJob job, List<Path> others) {
+    CheckTargets.Broker broker = job.broker();
+    ClusterMetadataLog metadata = job.metadata();
     List<CheckedLogDir> checked = new ArrayList<>();
     LogDirCheckup duplicates = new LogDirCheckup(broker.name(), broker.nodeId(), metadata);
-    duplicates.duplicates(view, broker.whole());
+    duplicates.duplicates(view, broker.whole(), job.coordinator().copies());
     for (int i = 0; i < broker.whole().size(); i++) {
       LogDirCheckup checkup =
           i == 0 ? duplicates : new LogDirCheckup(broker.name(), broker.nodeId(), metadata);

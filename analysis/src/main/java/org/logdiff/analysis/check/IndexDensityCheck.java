@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -112,7 +113,13 @@ final class IndexDensityCheck implements IndexCheck {
                     : AtStart.MAKES_EMPTY_TIME_INDEX.words()
                         + "; lookups by timestamp then miss this segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
-            .detail(Detail.NONE.with(Detail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)));
+            .detail(
+                Detail.NONE
+                    .with(Detail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)
+                    .with(
+                        Detail.Fact.MAY_HAVE_ESCAPED_COPY,
+                        replica.copy().mayStillRun()
+                            && replica.copy().reason() != BrokerCopy.Reason.READ_IN_PLACE)));
   }
 
   private Path file(LogFileName.Kind kind) {

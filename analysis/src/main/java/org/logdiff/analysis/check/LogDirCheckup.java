@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.start.DuplicateDirectories;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.TopicPartition;
@@ -178,7 +180,7 @@ final class LogDirCheckup {
   }
 
   /** One broker has one directory in use for each partition. */
-  void duplicates(EvidenceView view, List<LogDirectory> logDirs) {
+  void duplicates(EvidenceView view, List<LogDirectory> logDirs, BrokerCopies copies) {
     Map<TopicPartition, List<Path>> holders = new TreeMap<>();
     for (LogDirectory logDir : logDirs) {
       for (PartitionDirectoryName name : logDir.partitions()) {
@@ -192,7 +194,17 @@ final class LogDirCheckup {
     holders.forEach(
         (partition, paths) ->
             DuplicateDirectories.among(view, partition, paths)
-                .ifPresent(found -> drafts.add(draftOf(partition, found))));
+                .ifPresent(
+                    found -> {
+                      if (context
+                          .nodeId()
+                          .filter(node -> copies.hasMovedDuringCopy(partition, node))
+                          .isPresent()) {
+                        notes.add(Copying.noteOnMove(context.name(), partition));
+                      } else {
+                        drafts.add(draftOf(partition, found));
+                      }
+                    }));
   }
 
   private FindingDraft draftOf(TopicPartition partition, DuplicateDirectories found) {

@@ -87,6 +87,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         passedBySnapshot(state, replica).or(() -> state.oldestOpenFrom(replica.logStartOffset()));
     if (cleanedTo.isEmpty()
         || open.isEmpty()
+        || Copying.mayExplainCleanerOffset(replica)
         || cleanedTo.getAsLong() > replica.logEndOffset()
         || open.get() >= cleanedTo.getAsLong()
         || state.hides(open.get(), replica.logEndOffset())) {

@@ -239,6 +239,13 @@ final class FindingActions {
     return finding.kind() == FindingKind.LOST_ABORT_MARKER;
   }
 
+  private boolean needsSimulatedStarts(Finding ofShortLog) {
+    return ofShortLog.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)
+        ? assessment.facts().command().aboutToStart().isEmpty()
+        : ofShortLog.detail().has(Fact.LOST_COMMITTED_END)
+            && assessment.replicas().stream().noneMatch(assessment::isAboutToStart);
+  }
+
   /** The check whose answer can make the finding void. */
   private Optional<Note> firstCheck(Finding finding) {
     if (finding.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)) {
@@ -353,9 +360,7 @@ final class FindingActions {
               ? List.of()
               : List.of(Note.KEEP_UNCOMMITTED_TAIL);
       case TORN_TAIL, HIGH_WATERMARK_BEYOND_LOG_END ->
-          (finding.detail().has(Fact.LOST_COMMITTED_END)
-                      || finding.detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
-                  && assessment.replicas().stream().noneMatch(assessment::isAboutToStart)
+          needsSimulatedStarts(finding)
               ? List.of(Note.SIMULATE_ALL_STARTS)
               : List.of(Note.COPY_WHEN_STOPPED);
       case UNFINISHED_SWAP, SNAPSHOT_BEYOND_LOG_END, RECOVERY_POINT_BEYOND_LOG_END ->
@@ -385,7 +390,9 @@ final class FindingActions {
       case MISSING_INDEX ->
           finding.detail().has(Fact.INDEX_IS_BUILT_AT_START)
               ? List.of(Note.COPY_WHEN_STOPPED)
-              : List.of(COPY_AGAIN, REBUILD_INDEXES);
+              : finding.detail().has(Fact.MAY_HAVE_ESCAPED_COPY)
+                  ? List.of(COPY_AGAIN)
+                  : List.of(COPY_AGAIN, REBUILD_INDEXES);
       case DAMAGED_METADATA_SNAPSHOT -> List.of(REPLACE_METADATA_SNAPSHOT);
       case DAMAGED_PARTITION_METADATA -> List.of(WRITE_PARTITION_METADATA);
       case DAMAGED_META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);

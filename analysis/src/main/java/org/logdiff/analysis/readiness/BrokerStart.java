@@ -44,6 +44,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.ClusterWitnesses;
 import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.invariant.MisplacedGroups;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -620,6 +621,7 @@ final class BrokerStart {
     LinkedFiles.amongDirectories(view, directories)
         .forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), partition.toString()));
     DuplicateDirectories.among(view, partition, directories)
+        .filter(any -> !noteIfMoved(partition))
         .ifPresent(
             found ->
                 tell(
@@ -635,6 +637,11 @@ final class BrokerStart {
                         null),
                     partition.toString(),
                     found::addedTo));
+  }
+
+  private boolean noteIfMoved(TopicPartition partition) {
+    return nodeId().filter(node -> cluster.copies().hasMovedDuringCopy(partition, node)).isPresent()
+        && notes.add(Copying.noteOnMove(name, partition));
   }
 
   private void asLeader(
@@ -738,7 +745,10 @@ final class BrokerStart {
       if (logDirs.size() + newDisks.size() < configured) {
         elsewhere.add(partition.toString());
       } else {
-        assigned.ofAbsent(partition).ifPresent(found -> tell(found, partition.toString()));
+        assigned
+            .ofAbsent(partition)
+            .filter(any -> !noteIfMoved(partition))
+            .ifPresent(found -> tell(found, partition.toString()));
       }
     }
     if (!elsewhere.isEmpty()) {

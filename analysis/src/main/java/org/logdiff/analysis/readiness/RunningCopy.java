@@ -55,7 +55,9 @@ record RunningCopy(BrokerCopy copy) {
                 && hazard.offsets().first() > 0;
     return Optional.of(
         needsCrash && copy.mayStillRun() && !copy.wasRunning()
-            ? finding.withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true))
+            ? finding
+                .withSummary("if the brokers are down: " + finding.summary())
+                .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true))
             : finding);
   }
 
@@ -65,14 +67,15 @@ record RunningCopy(BrokerCopy copy) {
         ? Optional.empty()
         : Optional.of(
             new NotExamined(
-                broker,
-                "the ends of the logs, and the elections",
-                "the broker was running: "
-                    + copy.reason().words()
-                    + ". Run logdiff start when the broker is down"
-                    + (copy.wasSeenRunning()
-                        ? ""
-                        : ". If it is down with just these files, as after a restore, add --brokers-were down"),
-                isOutdated()));
+                    broker,
+                    "the ends of the logs, and the elections",
+                    "the broker was running: "
+                        + copy.reason().words()
+                        + ". Run logdiff start when the broker is down"
+                        + (copy.wasSeenRunning()
+                            ? ""
+                            : ". If it is down with just these files, as after a restore, add --brokers-were down"),
+                    isOutdated())
+                .withCause(NotExamined.Cause.BROKER_RUNS));
   }
 }

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Whether the copying explains that two files of a replica disagree. Each file of a running broker
@@ -103,5 +105,25 @@ public enum Copying {
                 "the broker was running: " + copy.reason().words(),
                 false))
         : Optional.empty();
+  }
+
+  /** For a replica that a copy has twice, or not at all. */
+  public static NotExamined noteOnMove(String broker, TopicPartition partition) {
+    return new NotExamined(
+        broker,
+        "which log dir has " + Shown.partition(partition),
+        "the replica moved at about the time of the copy, so copy it again. If the broker is down, add --brokers-were down",
+        true);
+  }
+
+  /**
+   * A cleaner leaves the active segment alone. If its checkpoint lies there, the cleaner ran after
+   * the segments were copied, when the log may have had more markers.
+   */
+  public static boolean mayExplainCleanerOffset(Replica replica) {
+    return replica.cleanedTo().orElse(0)
+            > replica.segments().get(replica.segments().size() - 1).baseOffset()
+        && (replica.highWatermark().orElse(0) > replica.logEndOffset()
+            || ofCheckpointAhead(replica, OffsetCheckpoint.Kind.CLEANER) != RULED_OUT);
   }
 }

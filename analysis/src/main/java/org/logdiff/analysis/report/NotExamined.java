@@ -56,7 +56,9 @@ public record NotExamined(
     /** The order of the next starts decides whether records are lost. */
     START_ORDER,
     /** The partition has an open transaction and no leader. The subject of the note is its name. */
-    MARKER_MAY_BE_SKIPPED
+    MARKER_MAY_BE_SKIPPED,
+    /** The broker whose start was simulated is running. */
+    BROKER_RUNS
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

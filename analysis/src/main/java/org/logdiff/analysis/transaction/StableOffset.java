@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
@@ -45,12 +46,7 @@ public final class StableOffset {
   public static boolean isPassedByCleaner(Replica replica, long firstOpenOffset)
       throws IOException {
     long cleanedTo = replica.cleanedTo().orElse(0);
-    // A cleaner leaves the active segment alone, so this one ran after the segments were copied,
-    // when the log may have had the marker.
-    boolean isAfterCopy =
-        replica.highWatermark().orElse(0) > replica.logEndOffset()
-            && cleanedTo > replica.segments().get(replica.segments().size() - 1).baseOffset();
-    return !isAfterCopy
+    return !Copying.mayExplainCleanerOffset(replica)
         && cleanedTo > Math.max(firstOpenOffset, replica.logStartOffset())
         && cleanedTo <= replica.logEndOffset()
         && place(replica, firstOpenOffset).filter(stop -> stop.offset() < cleanedTo).isPresent();

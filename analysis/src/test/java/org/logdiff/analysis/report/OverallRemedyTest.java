@@ -212,7 +212,7 @@ class OverallRemedyTest {
             .actions()
             .toString();
     assertTrue(actions.contains("kafka-metadata-quorum.sh"), actions);
-    assertFalse(actions.contains("mv ") || actions.contains("kafka-topics.sh"), actions);
+    assertFalse(actions.contains("mv ") || actions.contains("--topic"), actions);
   }
 
   private static PartitionReport partition(String found) {

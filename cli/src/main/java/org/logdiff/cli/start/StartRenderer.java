@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Consequence;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FaultyPart;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
@@ -183,7 +184,8 @@ public final class StartRenderer {
             .max(Comparator.comparingLong(Recovery::estimatedMs))
             .orElseThrow();
     boolean isUnclean =
-        brokers.stream().anyMatch(broker -> shutdown(broker).equals(Optional.of("unclean")));
+        brokers.stream()
+            .anyMatch(broker -> shutdown(broker, report).equals(Optional.of("unclean")));
     List<String> sentences = new ArrayList<>(List.of(agreement(report)));
     sentences.add("Nothing was started." + (isUnclean ? " There was an unclean shutdown." : ""));
     if (longest.estimatedMs() >= NOTICED_MS) {
@@ -212,9 +214,18 @@ public final class StartRenderer {
         gaps);
   }
 
-  /** Empty for a controller, which leaves no clean shutdown marker. */
-  private static Optional<String> shutdown(StartReport.StartedBroker broker) {
-    return broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
+  /**
+   * Empty for a controller, which leaves no clean shutdown marker, and for a broker that may run.
+   */
+  private static Optional<String> shutdown(StartReport.StartedBroker broker, StartReport report) {
+    boolean mayRun =
+        broker.findings().stream().anyMatch(each -> each.detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
+            || report.notExamined().stream()
+                .anyMatch(
+                    note ->
+                        note.has(NotExamined.Cause.BROKER_RUNS)
+                            && broker.name().equals(note.replica()));
+    return mayRun || broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
         ? Optional.empty()
         : Optional.of(
             broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
@@ -317,7 +328,7 @@ public final class StartRenderer {
     return new Summary(
         style,
         broker.name() + ": " + verdict,
-        startup(broker),
+        startup(broker, report),
         paragraphs,
         causes,
         report.failures(),
@@ -446,13 +457,14 @@ public final class StartRenderer {
     return offsets(dropout) + " of " + dropout.directory().getFileName() + ": " + dropout.why();
   }
 
-  private List<String> startup(StartReport.StartedBroker broker) {
+  private List<String> startup(StartReport.StartedBroker broker, StartReport report) {
     if (!broker.processStarts()) {
       return List.of("Only simulated; nothing was started. The broker would exit with an error.");
     }
     List<String> sentences = new ArrayList<>();
     sentences.add("Only simulated; nothing was started.");
-    shutdown(broker).ifPresent(kind -> sentences.add("Its last shutdown was " + kind + "."));
+    shutdown(broker, report)
+        .ifPresent(kind -> sentences.add("Its last shutdown was " + kind + "."));
     if (!broker.mustNotStart()) {
       sentences.add("It would load " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
     }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.coverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -66,7 +67,10 @@ public final class MissingReplicas {
         .toList();
   }
 
-  public Optional<NotExamined> note() {
+  /**
+   * @param hasMoved by node id, whether the replica moved while the brokers were copied
+   */
+  public Optional<NotExamined> note(Predicate<Integer> hasMoved) {
     if (!placement.isKnown() && !given.areAllRead()) {
       return Optional.of(
           new NotExamined(
@@ -92,12 +96,14 @@ public final class MissingReplicas {
             : (count == 1 ? "the replica on broker " : "the replicas on brokers ")
                 + nodes.stream().map(Object::toString).collect(Collectors.joining(", "));
     String why =
-        isLeftOut
-            ? " should exist according to the metadata: give all log dirs of each broker, and"
-                + " check whether the directory was left out of the copy"
-            : given.areNamedOneByOne() || !given.areAllRead()
-                ? " may still have records that are missing here, or lack some"
-                : " should be in this folder too; to compare only some brokers, name their directories one by one";
+        isLeftOut && nodes.stream().allMatch(hasMoved)
+            ? " moved at about the time of the copy: copy it again, from all log dirs of its broker"
+            : isLeftOut
+                ? " should exist according to the metadata: give all log dirs of each broker, and"
+                    + " check whether the directory was left out of the copy"
+                : given.areNamedOneByOne() || !given.areAllRead()
+                    ? " may still have records that are missing here, or lack some"
+                    : " should be in this folder too; to compare only some brokers, name their directories one by one";
     return Optional.of(
         new NotExamined(
                 null,

@@ -15,6 +15,7 @@ import org.logdiff.analysis.replica.request.GivenBrokers;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 
 /** Puts together what there was to go by for one partition. */
@@ -38,13 +39,14 @@ public final class PartitionCoverage {
       ClusterWord cluster,
       List<Replica> replicas,
       GivenBrokers given,
+      BrokerCopies copies,
       OperatorStatement statement,
       List<NotExamined> notes) {
     Placement placement = cluster.placement(partition);
     MissingReplicas missing =
         new MissingReplicas(
             partition, placement, replicas.stream().map(Replica::nodeId).toList(), given);
-    missing.note().ifPresent(notes::add);
+    missing.note(node -> copies.hasMovedDuringCopy(partition, node)).ifPresent(notes::add);
     List<Coverage.UnknownEvidence> unknown = new ArrayList<>();
     for (EvidenceKind kind : EvidenceKind.values()) {
       List<String> names =

@@ -177,7 +177,7 @@ public record OpenOnAll(
         null,
         "whether the leader has the marker of producer %d's transaction at offset %d"
             .formatted(data.producerId(), data.firstOffset()),
-        "the coordinator has completed the transaction, and these replicas lack its marker. Either they are out of the ISR, or the marker is lost and read_committed consumers are stuck. Give the leader's log dir and the metadata log, or ask the running cluster with logdiff txns --open",
+        "the coordinator has completed the transaction, and these replicas lack its marker. Either they were copied before it or are out of the ISR, or the marker is lost and read_committed consumers are stuck. Give the leader's log dir and the metadata log, or ask the running cluster with logdiff txns --open",
         true);
   }
 

@@ -241,7 +241,13 @@ public final class PartitionJob {
             ofBrokerLogs::add);
     Coverage coverage =
         PartitionCoverage.of(
-            partition, cluster, replicas, work.given(), request.statement(), notes);
+            partition,
+            cluster,
+            replicas,
+            work.given(),
+            witnesses.copies(),
+            request.statement(),
+            notes);
     Scratch scratch = request.losses().scratch().get();
     ExhibitReader exhibits =
         new ExhibitReader(view, work.logDirs(), request.exhibitBytes(), failures);

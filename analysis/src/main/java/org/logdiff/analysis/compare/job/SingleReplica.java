@@ -157,7 +157,8 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     ClusterWord cluster = witnesses.clusterOf(partition, topicId, List.of(source));
     draft.setFindings(findings);
     draft.setCoverage(
-        PartitionCoverage.of(partition, cluster, one, given, OperatorStatement.NONE, notes));
+        PartitionCoverage.of(
+            partition, cluster, one, given, witnesses.copies(), OperatorStatement.NONE, notes));
     draft.setCluster(
         source.logDir().meta().flatMap(MetaProperties::clusterId).orElse(null),
         cluster.placement(partition),

@@ -409,7 +409,10 @@ public final class RequestResolver {
             + copies.stream().map(Object::toString).collect(Collectors.joining(", "))
             + "; "
             + PartitionCopy.whichCounts(copies)
-            + "; give only the one that the broker uses");
+            + "; give only the one that the broker uses"
+            + (first.logDir().copy().mayHaveRun()
+                ? ". If the replica moved between log dirs during the copy, copy it again"
+                : ""));
     return PartitionCopy.usedLast(copies).map(copy -> found.get(copies.indexOf(copy)));
   }
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.replica.LogDir;
@@ -112,6 +113,33 @@ public final class BrokerCopies {
                         && !of(node).wasRunning())
         && nodeIds().stream().filter(node -> metadataEndOf(node).offset() >= 0).count() > 1
         && nodeIds().stream().map(this::of).noneMatch(BrokerCopy::wasSeenRunning);
+  }
+
+  /**
+   * Whether a replica came to a running broker, or went to another of its log dirs, at about the
+   * time of the copy. The copy can then have that replica twice, or not at all.
+   */
+  public boolean hasMovedDuringCopy(TopicPartition partition, int nodeId) {
+    BrokerCopy copy = of(nodeId);
+    long sinceMs = metadataEndOf(nodeId).timestampMs() - BrokerCopy.ONE_COPYING_MS;
+    List<PartitionEvent> events =
+        metadata.get().partition(partition).map(PartitionHistory::events).orElse(List.of());
+    return copy.mayStillRun()
+        && sinceMs > 0
+        && IntStream.range(1, events.size())
+            .filter(
+                i ->
+                    events.get(i).timestampMs() > sinceMs
+                        && events.get(i).replicas().contains(nodeId))
+            .anyMatch(
+                i ->
+                    !events.get(i - 1).replicas().contains(nodeId)
+                        || events
+                            .get(i - 1)
+                            .directoryOf(nodeId)
+                            .filter(
+                                old -> !events.get(i).directoryOf(nodeId).equals(Optional.of(old)))
+                            .isPresent());
   }
 
   /** The given brokers and controllers. */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -33,7 +34,8 @@ final class RestartSigns {
         PartitionDirectory.list(view, source.directory())
             .map(PartitionDirectory::segments)
             .orElse(List.of());
-    if (segments.isEmpty()) {
+    // A shutdown does not trim the indexes of the metadata log.
+    if (segments.isEmpty() || source.directory().endsWith(MetadataLogEnd.DIRECTORY)) {
       return false;
     }
     SegmentFiles active = segments.get(segments.size() - 1);
