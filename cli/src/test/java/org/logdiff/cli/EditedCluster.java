@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
+import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -213,7 +215,51 @@ final class EditedCluster {
     return this;
   }
 
+  /** The controller writes a record twice a second. */
+  EditedCluster idleFor(int seconds) throws IOException {
+    for (int i = 0; i < 2 * seconds; i++) {
+      append(metadataLog(1), new NoOpRecord(), 500);
+    }
+    return this;
+  }
+
+  EditedCluster fenced(int node) throws IOException {
+    return append(new BrokerRegistrationChangeRecord().setBrokerId(node).setFenced((byte) 1));
+  }
+
+  /** These brokers get the latest metadata log, and their files get the time of its last record. */
+  EditedCluster copiedNow(int... nodes) throws IOException {
+    byte[] latest = Files.readAllBytes(metadataLog(1));
+    FileTime now =
+        FileTime.fromMillis(
+            MemoryRecords.readableRecords(ByteBuffer.wrap(latest))
+                .lastBatch()
+                .orElseThrow()
+                .maxTimestamp());
+    for (int node : nodes) {
+      Files.write(metadataLog(node), latest);
+      try (Stream<Path> files = Files.walk(broker(node))) {
+        for (Path file : files.toList()) {
+          Files.setLastModifiedTime(file, now);
+        }
+      }
+    }
+    return this;
+  }
+
+  EditedCluster assignedTo(Integer... nodes) throws IOException {
+    return append(change(0).setReplicas(List.of(nodes)).setIsr(List.of(nodes)));
+  }
+
+  private Path metadataLog(int node) {
+    return broker(node).resolve("__cluster_metadata-0/00000000000000000000.log");
+  }
+
   static void append(Path log, ApiMessage message) throws IOException {
+    append(log, message, 1);
+  }
+
+  private static void append(Path log, ApiMessage message, long laterMs) throws IOException {
     RecordBatch last =
         MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(log)))
             .lastBatch()
@@ -228,7 +274,7 @@ final class EditedCluster {
                 last.nextOffset(),
                 Compression.NONE,
                 last.partitionLeaderEpoch(),
-                new SimpleRecord(last.maxTimestamp() + 1, null, value.array()))
+                new SimpleRecord(last.maxTimestamp() + laterMs, null, value.array()))
             .buffer();
     Files.write(log, Arrays.copyOf(batch.array(), batch.limit()), StandardOpenOption.APPEND);
   }

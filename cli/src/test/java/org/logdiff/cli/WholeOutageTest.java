@@ -21,7 +21,7 @@ class WholeOutageTest {
   @TempDir Path folder;
   private EditedCluster cluster;
 
-  private record Printed(int status, String text) {
+  record Printed(int status, String text) {
     void assertIs(int expected, String... phrases) {
       assertEquals(expected, status, text);
       for (String phrase : phrases) {
@@ -47,7 +47,8 @@ class WholeOutageTest {
     }
     onAll("start").assertIs(cut == 0 ? 0 : 1);
     assertEquals(cut == 0, onAll("check", "-p", "foo-0").status == 0);
-    Printed compared = onAll("compare", "-p", "foo-0");
+    onAll("compare", "-p", "foo-0").assertIs(cut == 0 ? 0 : 3);
+    Printed compared = onAll("compare", "-p", "foo-0", "--brokers-were", "down");
     compared.assertIs(cut == 0 ? 0 : 3, cut == 0 ? "consistent" : "run logdiff start");
     assertEquals(cut == 7, compared.text.contains("replica has the committed offsets 36-39"));
   }
@@ -151,7 +152,7 @@ class WholeOutageTest {
             .toArray());
   }
 
-  private static Printed run(Object... words) {
+  static Printed run(Object... words) {
     TestConsole test = TestConsole.pipe();
     int status =
         Program.run(test.console, Stream.of(words).map(Object::toString).toArray(String[]::new));

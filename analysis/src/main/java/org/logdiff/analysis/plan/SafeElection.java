@@ -111,16 +111,12 @@ public final class SafeElection {
     return brokers(way -> way.excluded.stream().filter(way::runs));
   }
 
-  /** The excluded brokers that are taken for crashed, although nothing shows that. */
+  /** The excluded brokers that are taken for crashed. Even a fenced broker may be running again. */
   public List<Broker> perhapsRunning() {
     return brokers(
         way ->
             way.excluded.stream()
-                .filter(
-                    node ->
-                        !way.runs(node)
-                            && way.forecast.logs().containsKey(node)
-                            && way.forecast.logs().get(node).copy().mayStillRun()));
+                .filter(node -> !way.runs(node) && !way.forecast.wasShutdownClean(node)));
   }
 
   public List<Broker> toStart() {

@@ -95,16 +95,32 @@ public enum Copying {
                   + ". Copy it again. If the stopped broker really has these files, run logdiff start",
               !copy.hasStartedSince()));
     }
-    return replica.fetched().isEmpty()
-            && replica.highWatermark().orElse(0) > replica.logEndOffset()
-            && ofCheckpointAhead(replica, OffsetCheckpoint.Kind.HIGH_WATERMARK) == EXPLAINS
-        ? Optional.of(
-            new NotExamined(
-                replica.name(),
-                "the records that were written during the copy",
-                "the broker was running: " + copy.reason().words(),
-                false))
-        : Optional.empty();
+    if (replica.fetched().isPresent()
+        || replica.highWatermark().orElse(0) <= replica.logEndOffset()) {
+      return Optional.empty();
+    }
+    if (ofCheckpointAhead(replica, OffsetCheckpoint.Kind.HIGH_WATERMARK) == EXPLAINS) {
+      return Optional.of(
+          new NotExamined(
+              replica.name(),
+              "the records that were written during the copy",
+              "the broker was running: " + copy.reason().words(),
+              false));
+    }
+    return StatedBrokers.of(replica.view())
+        .wereRunning()
+        .filter(Boolean::booleanValue)
+        .map(
+            any ->
+                new NotExamined(
+                        replica.name(),
+                        "--brokers-were running",
+                        "it does not explain the short log of this broker, because "
+                            + (copy.wasRunning()
+                                ? "that log is newer than the checkpoint"
+                                : copy.reason().words()),
+                        false)
+                    .withCause(NotExamined.Cause.LEFT_OUT_INPUT));
   }
 
   /** For a replica that a copy has twice, or not at all. */

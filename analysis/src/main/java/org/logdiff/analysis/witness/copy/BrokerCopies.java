@@ -20,6 +20,7 @@ import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.StatedBrokers;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;

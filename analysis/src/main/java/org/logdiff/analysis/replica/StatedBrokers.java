@@ -1,4 +1,4 @@
-package org.logdiff.analysis.witness.copy;
+package org.logdiff.analysis.replica;
 
 import java.util.Optional;
 import org.logdiff.format.disk.EvidenceView;

@@ -1,0 +1,174 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.WholeOutageTest.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.WholeOutageTest.Printed;
+import org.logdiff.samples.Samples;
+
+/**
+ * The same short logs are a loss after a power failure, and nothing in a copy of running brokers.
+ */
+class RunningBrokersTest {
+  private static final String FITS_BOTH =
+      "The files fit both a power failure and a copy of running brokers";
+  private static final String LOST = "Committed records are missing on all compared replicas";
+  private static final String CHECKPOINT = "replication-offset-checkpoint";
+
+  @TempDir Path folder;
+  private EditedCluster cluster;
+
+  @BeforeEach
+  void copy() throws IOException {
+    cluster = new EditedCluster(folder.resolve("cluster"));
+  }
+
+  private EditedCluster withShortLogs() throws IOException {
+    return cluster.inSync(0).inSync(1).cut(1, 0).cut(2, 0).cut(3, 0).copiedNow(1, 2, 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"compare", "check"})
+  void filesThatFitBothGetAQuestion(String command) throws IOException {
+    withShortLogs();
+    Printed asked = onAll(command);
+    asked.assertIs(3, FITS_BOTH, "--brokers-were running");
+    assertFalse(asked.text().contains(LOST) || asked.text().contains("certain"), asked.text());
+    onAll(command, "--brokers-were", "running").assertIs(0);
+    onAll(command, "--brokers-were", "down").assertIs(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30,0", "12,3"})
+  void aBrokerThatTheControllerDoesNotFenceWasRunning(int seconds, int status) throws IOException {
+    withShortLogs().idleFor(seconds).copiedNow(1);
+    onAll("compare").assertIs(status);
+    onAll("check").assertIs(status);
+  }
+
+  @Test
+  void aMetadataLogThatAPowerFailureHasShortenedProvesNothing() throws IOException {
+    withShortLogs().idleFor(30).copiedNow(1);
+    shift(cluster.broker(2).resolve(CHECKPOINT), 27);
+    shift(cluster.broker(3).resolve(CHECKPOINT), 27);
+    onAll("compare").assertIs(3, FITS_BOTH);
+  }
+
+  @Test
+  void aFencingOverrulesTheAnswer() throws IOException {
+    withShortLogs().idleFor(9).fenced(2).copiedNow(1);
+    onAll("compare", "--brokers-were", "running").assertIs(3, LOST, "the controller has fenced it");
+  }
+
+  @Test
+  void aLogThatIsNewerThanItsCheckpointOverrulesTheAnswer() throws IOException {
+    withShortLogs();
+    shift(cluster.broker(2).resolve(CHECKPOINT), -3);
+    onAll("compare", "--brokers-were", "running").assertIs(3, LOST);
+  }
+
+  @Test
+  void aPlanThatAssumesACrashChecksThatFirstAndStopsNoBroker() throws IOException {
+    cluster.inSync(0).inSync(1).shortened(2, 0).withHighWatermarksAt36();
+    JsonNode steps = JsonRun.of("start", cluster.broker(1).getParent()).at("/plan/steps");
+    List<String> types = steps.findValuesAsText("type");
+    assertEquals("check-brokers-are-down", types.get(0));
+    assertTrue(types.contains("copy-log-tails"), types::toString);
+    assertFalse(steps.toString().contains("\"stop\""), steps::toString);
+  }
+
+  @Test
+  void theStartOfARunningBrokerIsJudgedOnlyAfterARestore() throws IOException {
+    withShortLogs().idleFor(30).copiedNow(1);
+    run("start", cluster.broker(1).getParent()).assertIs(3, "the broker was running");
+    run("start", cluster.broker(1).getParent(), "--brokers-were", "down")
+        .assertIs(1, "DO NOT START");
+  }
+
+  @Test
+  void aStartDuringTheCopyNeedsANewCopy() throws IOException {
+    cluster.copiedNow(2);
+    shift(cluster.broker(2).resolve("meta.properties"), -60);
+    for (String index : List.of("index", "timeindex")) {
+      Files.write(cluster.broker(2).resolve("foo-0/00000000000000000036." + index), new byte[2400]);
+    }
+    run("check", cluster.broker(2), "-p", "foo-0")
+        .assertIs(3, "started or stopped during the copy");
+  }
+
+  @Test
+  void aReplicaThatMovedIsCopiedAgain() throws IOException {
+    cluster.inSync(0).inSync(1).assignedTo(1, 2).copiedNow(3).assignedTo(1, 2, 3);
+    Omissions.remove(cluster.broker(3), "foo-0");
+    onAll("compare").assertIs(3, "moved at about the time of the copy: copy it again");
+  }
+
+  @Test
+  void checkWarnsOfATruncationAsTheComparisonDoes() {
+    run("check", Samples.named("unclean-election").broker("kafka1").getParent(), "-p", "foo-0")
+        .assertIs(1, "conflicting-record on broker 1", "1. Do not start");
+  }
+
+  @Test
+  void collectRecordsThatTheFilesChange() throws IOException {
+    withShortLogs();
+    run(collect(1, "idle"), collect(2, "idle")).assertIs(3, FITS_BOTH);
+    ScheduledExecutorService brokers = Executors.newSingleThreadScheduledExecutor();
+    Runnable checkpoint =
+        () ->
+            Stream.of(1, 2)
+                .forEach(
+                    node ->
+                        cluster
+                            .broker(node)
+                            .resolve(CHECKPOINT)
+                            .toFile()
+                            .setLastModified(System.currentTimeMillis()));
+    try {
+      checkpoint.run();
+      brokers.scheduleWithFixedDelay(checkpoint, 0, 20, TimeUnit.MILLISECONDS);
+      run(collect(1, "busy"), collect(2, "busy")).assertIs(0);
+      // In place, the checkpoint is read first, so a running broker is no excuse.
+      onAll("compare").assertIs(3, LOST);
+    } finally {
+      brokers.shutdownNow();
+    }
+  }
+
+  private Path collect(int node, String name) {
+    Path archive = folder.resolve(name + node + ".tar.zst");
+    run("collect", cluster.broker(node), "-p", "foo-0", "--out", archive).assertIs(0);
+    return archive;
+  }
+
+  private static void shift(Path file, int seconds) throws IOException {
+    Files.setLastModifiedTime(
+        file, FileTime.from(Files.getLastModifiedTime(file).toInstant().plusSeconds(seconds)));
+  }
+
+  private Printed onAll(String command, String... options) {
+    return run(
+        Stream.concat(
+                Stream.of(command, cluster.broker(1).getParent(), "-p", "foo-0"),
+                Stream.of(options))
+            .toArray());
+  }
+}
