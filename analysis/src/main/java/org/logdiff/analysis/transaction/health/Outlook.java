@@ -121,7 +121,10 @@ public record Outlook(
         && data.records() > 0
         && switch (reason) {
           case RUNNING, BEGAN_EARLIER -> true;
-          case MARKER_LOST_ON_ALL_REPLICAS, ENDED_AFTER_COPY -> !Boolean.FALSE.equals(isCommitted);
+          case MARKER_LOST_ON_ALL_REPLICAS -> !Boolean.FALSE.equals(isCommitted);
+          // Without a change of leader, the marker is probably just beyond the end of the copy.
+          case ENDED_AFTER_COPY ->
+              data.has(OpenData.Sign.MARKER_MAY_BE_LOST) && !Boolean.FALSE.equals(isCommitted);
           default -> false;
         };
   }

@@ -16,6 +16,7 @@ import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.Testimony;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
@@ -240,7 +241,7 @@ public final class OutlookJudge {
     if (suspected.stream().anyMatch(each -> each.completedMs() != null)) {
       return true;
     }
-    return !isRunning()
+    return (!isRunning() || isOfCompletedTransaction())
         && owners.isMarkerDue()
         && owners.entries().stream()
             .reduce((earlier, later) -> later)
@@ -289,6 +290,7 @@ public final class OutlookJudge {
     if (end.isPresent()) { // f, g, h
       return isSurelyNewerThan(end.get().markerMs()) ? Reason.FINISHED : mayBeBehind();
     }
+
     if (isRunning() || isEnding()) {
       return whileCoordinatorHasIt();
     }
@@ -344,6 +346,9 @@ public final class OutlookJudge {
     }
     if (!shortIsrs().isEmpty()) { // y
       return Reason.MIN_ISR_UNKNOWN;
+    }
+    if (isRunning() && isOfCompletedTransaction()) { // f, g
+      return isSurelyNewerThan(owners.completedMs()) ? Reason.FINISHED : mayBeBehind();
     }
     return isRunning() ? Reason.RUNNING : Reason.ENDING; // k, h
   }
@@ -505,6 +510,18 @@ public final class OutlookJudge {
         || (!missing.isEmpty() && data.first().brokerBeforeMs() - GRACE_MS > entry.timeoutAtMs());
   }
 
+  /**
+   * Whether an older client has begun its next transaction since all of the data. The times only
+   * spare most running transactions the alignment.
+   */
+  private boolean isOfCompletedTransaction() {
+    return !entry.speaksProtocol2()
+        && Math.min(data.last().timestampMs(), data.last().latestMs())
+            < entry.startMs() - ClockSkew.ASSUMED_MS
+        && owners.match().isComplete()
+        && owners.isMarkerDue();
+  }
+
   /** Whether the first data came late, before the running transaction that will end it too. */
   private boolean beganOutsideAnyTransaction() {
     return data.firstEpoch() < data.epoch()
@@ -576,7 +593,7 @@ public final class OutlookJudge {
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();
     boolean isOfEnd =
-        (!listsPartition() || reason == Reason.ENDED_AFTER_COPY)
+        (!listsPartition() || reason == Reason.ENDED_AFTER_COPY || reason == Reason.FINISHED)
             && owners.isMarkerLikelyDue()
             && reason != Reason.ENTRY_OLDER;
     Boolean outcome = lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost);

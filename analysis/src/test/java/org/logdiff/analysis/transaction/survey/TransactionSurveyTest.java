@@ -262,6 +262,16 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void theNextTransactionsTimeoutIsNotThatOfCompletedRecords() throws IOException {
+    WrittenBroker broker = begun(0).decided(true, 0, 20).entry(ONGOING, 0, 90);
+    Outlook copiedEarly = survey(broker).blocked().get(0).worst();
+    assertEquals(Reason.ENDED_AFTER_COPY, copiedEarly.reason());
+    assertFalse(copiedEarly.losesRecordsAtTimeout());
+    assertOutlook(
+        Reason.FINISHED, List.of(Note.KEEP_COMMITTED_TRANSACTION), broker.goesOn(100), broker);
+  }
+
+  @Test
   void aSkippedCommitBeforeARunningTransactionIsNotLeftToTheTimeout() throws IOException {
     WrittenBroker broker = begun(2).decided(true, 1, 20).outage().entry(ONGOING, 1, 30).data(1, 31);
     assertOutlook(
