@@ -32,6 +32,7 @@ public final class SpacePlanner {
       Set.of(
           SpaceAction.ROLL_FOR_RETENTION,
           SpaceAction.ROLL_FOR_COMPACTION,
+          SpaceAction.WRITE_TO_ROLL,
           SpaceAction.LOWER_DIRTY_RATIO,
           SpaceAction.DIVIDE_RETENTION_BYTES);
 

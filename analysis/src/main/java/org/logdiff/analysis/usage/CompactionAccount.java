@@ -33,6 +33,7 @@ import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.usage.DirectoryUsage.Records;
+import org.logdiff.format.message.InternalTopic;
 
 /** What of a compacted replica is not compacted yet, and why. */
 final class CompactionAccount {
@@ -202,6 +203,11 @@ final class CompactionAccount {
         if (mayHelp && new SegmentRoll(config).age().asLong() > DAY_MS && isOlderThanADay()) {
           account.need(
               SpaceAction.ROLL_FOR_COMPACTION, relief.setting(ConfigKey.SEGMENT_MS, DAY_MS));
+        } else if (records
+                .filter(read -> read.supersededBytes() > read.nextPassFreesBytes())
+                .isPresent()
+            && waitsForWrite()) {
+          account.need(SpaceAction.WRITE_TO_ROLL, relief);
         }
       }
       default -> throw new IllegalArgumentException(obstacle.kind().id());
@@ -211,6 +217,14 @@ final class CompactionAccount {
   private static Relief withDefault(Relief relief, Obstacle obstacle) {
     ConfigKey key = obstacle.settings().get(0).key();
     return relief.setting(key, key.defaultText());
+  }
+
+  /** Only Kafka writes to its own topics. */
+  private boolean waitsForWrite() throws IOException {
+    long firstMs = log.firstTimestampMs(log.active());
+    return firstMs >= 0
+        && atMs - firstMs > new SegmentRoll(config).age().asLong()
+        && account.partition.flatMap(each -> InternalTopic.of(each.topic())).isEmpty();
   }
 
   private boolean isOlderThanADay() throws IOException {

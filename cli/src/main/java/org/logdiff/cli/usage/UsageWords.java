@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.Words;
@@ -187,7 +188,15 @@ public final class UsageWords {
           "the broker frees "
               + Figures.bytes(report.sum(DirectoryUsage::excessBytes))
               + " without help"
-              + (due > 0 ? ", " + Figures.bytes(due) + " of that at its next retention check" : "");
+              + (due > 0 ? ", " + Figures.bytes(due) + " of that at its next retention check" : "")
+              + (report.reasons().stream()
+                      .map(reason -> reason.obstacle().kind())
+                      .anyMatch(
+                          kind ->
+                              kind == Obstacle.Kind.ACTIVE_SEGMENT
+                                  || kind == Obstacle.Kind.DIRTY_RATIO)
+                  ? ", provided that producers keep writing. An idle partition rolls no segment, and can keep its deleted values for ever"
+                  : "");
     } else if (report.topics().stream().allMatch(Topic::isExcessKnown)) {
       why = "the topics' settings keep all of these records";
     } else {

@@ -201,6 +201,18 @@ final class SpaceWords {
                   "Lower segment.ms of " + topics + " to a day" + compacts(),
                   "The next write then closes the active segment, so that it can be compacted.")
               .risk(SUPERSEDED_ONLY);
+      case WRITE_TO_ROLL ->
+          new AdviceBuilder(
+                  "Have the application write one record to "
+                      + subject.one("", "each of ")
+                      + subject.partitions()
+                      + compacts())
+              .say(subject.checks(Precondition.values()))
+              .say(
+                  "The active segment is due to roll, but only a write rolls it. Until then, the values that its records have replaced or deleted stay on the disk. The present value of any key will do, with a current timestamp.")
+              .say(
+                  "Then run logdiff usage again, because the cleaner may also wait for min.cleanable.dirty.ratio or min.compaction.lag.ms.")
+              .risk(SUPERSEDED_ONLY);
       case LOWER_DIRTY_RATIO ->
           setting(
                   "Lower min.cleanable.dirty.ratio of " + topics + compacts(),
