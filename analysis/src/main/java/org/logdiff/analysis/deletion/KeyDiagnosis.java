@@ -17,6 +17,7 @@ import org.logdiff.analysis.witness.group.CommittedOffsets;
  * @param groups empty if no copy of {@code __consumer_offsets} was given
  * @param transactionalIds by producer id, for the records of the answers
  * @param movedKeys how many keys have a value beside a tombstone that deleted another value
+ * @param groupOffsets for the keys of committed offsets that still have a commit in the log
  */
 public record KeyDiagnosis(
     List<KeyAnswer> answers,
@@ -24,7 +25,8 @@ public record KeyDiagnosis(
     List<TopicFacts.Searched> mayHaveLostTombstones,
     Optional<CommittedOffsets> groups,
     Map<Long, String> transactionalIds,
-    long movedKeys) {
+    long movedKeys,
+    Map<StoredKey, GroupOffset> groupOffsets) {
 
   /** If the key has no record: the partitions from which its latest value may have been deleted. */
   public List<TopicFacts.Searched> mayHaveLostValues() {

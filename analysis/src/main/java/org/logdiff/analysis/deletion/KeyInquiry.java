@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.group.CommittedOffsets;
@@ -50,6 +52,9 @@ public final class KeyInquiry {
 
   /** Those of the last call. */
   private Witnesses witnesses;
+
+  private SortedMap<TopicPartition, List<ReplicaSource>> held = new TreeMap<>();
+  private BiConsumer<TopicPartition, Bytes> everyKey = (partition, key) -> {};
 
   private Optional<GroupLogs> groupLogs = Optional.empty();
 
@@ -81,7 +86,7 @@ public final class KeyInquiry {
             (partition, sources) -> {
               TopicSearch search = searches.get(partition.topic());
               if (topicsWithKey.contains(partition.topic()) || search.mayBeCompacted()) {
-                search.search(partition, sources, aliases);
+                search.search(partition, sources, aliases, key -> everyKey.accept(partition, key));
               }
             });
   }
@@ -108,8 +113,14 @@ public final class KeyInquiry {
           Set<Bytes> found =
               new MisdirectedAliases(topic, reader, mostTombstones)
                   .find(search, partitions.values().stream().flatMap(List::stream).toList());
-          partitions.forEach((partition, sources) -> search.search(partition, sources, found));
+          partitions.forEach(
+              (partition, sources) -> search.search(partition, sources, found, key -> {}));
         });
+  }
+
+  /** Shows the key of every record that {@link #follow} reads to a listener. */
+  public void showKeysTo(BiConsumer<TopicPartition, Bytes> listener) {
+    everyKey = listener;
   }
 
   /** Takes the groups' offsets from other log dirs than those of the last call. */
@@ -140,7 +151,7 @@ public final class KeyInquiry {
     Optional<CommittedOffsets> groups =
         meanings == null ? Optional.empty() : groups(answers, withGaps);
     KeyDiagnosis unordered =
-        new KeyDiagnosis(answers, topics, withGaps, groups, Map.of(), movedKeys);
+        new KeyDiagnosis(answers, topics, withGaps, groups, Map.of(), movedKeys, Map.of());
     return new KeyDiagnosis(
         answers,
         topics,
@@ -151,7 +162,37 @@ public final class KeyInquiry {
             .toList(),
         groups,
         transactionalIds(answers),
-        movedKeys);
+        movedKeys,
+        groupOffsets());
+  }
+
+  private Map<StoredKey, GroupOffset> groupOffsets() {
+    Map<StoredKey, CommitTrail> trails = new HashMap<>();
+    searches.values().forEach(search -> trails.putAll(search.commits()));
+    trails.values().removeIf(trail -> trail.last().isEmpty());
+    if (trails.isEmpty()) {
+      return Map.of();
+    }
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(
+            view,
+            witnesses.currentLogDirs(),
+            trails.values().stream()
+                .map(trail -> trail.last().orElseThrow().topic())
+                .collect(Collectors.toSet()));
+    Map<StoredKey, GroupOffset> offsets = new HashMap<>();
+    trails.forEach(
+        (key, trail) -> {
+          TopicPartition partition =
+              trail
+                  .last()
+                  .map(last -> new TopicPartition(last.topic(), last.partition()))
+                  .orElseThrow();
+          offsets.put(
+              key,
+              GroupOffset.of(partition, trail, metadata, held.getOrDefault(partition, List.of())));
+        });
+    return offsets;
   }
 
   private boolean isAskedFor(KeyAnswer answer) {
@@ -215,7 +256,7 @@ public final class KeyInquiry {
   private SortedMap<TopicPartition, List<ReplicaSource>> replicas(
       List<List<Path>> brokers, Predicate<TopicPartition> isWanted) {
     RequestResolver resolver = new RequestResolver(view, brokers, names);
-    SortedMap<TopicPartition, List<ReplicaSource>> held = resolver.held();
+    held = resolver.held();
     SortedMap<TopicPartition, List<ReplicaSource>> wanted = new TreeMap<>(held);
     wanted.keySet().removeIf(isWanted.negate());
     witnesses =

@@ -16,6 +16,9 @@ final class KeyTrace {
 
   Write uncommittedTombstone;
 
+  /** Null unless the key is that of a group's committed offset. */
+  CommitTrail commits;
+
   long earliestMs = Long.MAX_VALUE;
 
   KeyTrace(KeyForm key) {
@@ -25,6 +28,10 @@ final class KeyTrace {
   void add(Write write) {
     earliestMs = Math.min(earliestMs, write.timestampMs());
     boolean counts = write.outcome() == Outcome.NONE || write.outcome() == Outcome.COMMITTED;
+    if (counts && write.commit() != null) {
+      commits = commits == null ? new CommitTrail() : commits;
+      commits.add(write);
+    }
     if (write.isTombstone() && counts) {
       tombstone = Write.later(tombstone, write);
     } else if (write.isTombstone()) {

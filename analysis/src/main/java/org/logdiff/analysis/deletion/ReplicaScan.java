@@ -20,6 +20,8 @@ import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.internal.OffsetCommitRecord;
+import org.logdiff.format.message.InternalTopic;
 
 /** One pass over a replica: the records of some keys, and the offsets that have no record. */
 final class ReplicaScan implements BatchWalk.Visitor {
@@ -127,7 +129,10 @@ final class ReplicaScan implements BatchWalk.Visitor {
                 ? KeyHash.of(record.array(), record.valueAt(), record.valueLength())
                 : null,
             Outcome.NONE,
-            batch.header().deleteHorizonMs());
+            batch.header().deleteHorizonMs(),
+            topic.equals(InternalTopic.CONSUMER_OFFSETS.topic())
+                ? OffsetCommitRecord.decode(record).value().orElse(null)
+                : null);
     if (batch.isTransactional()) {
       open.get(batch.producerId()).writes().add(Map.entry(trace, write));
     } else {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.assess.ShortIsr;
@@ -52,6 +53,7 @@ final class TopicSearch {
   private final Set<String> topicIds = new LinkedHashSet<>();
   private final PlacementSample values = new PlacementSample();
   private final PlacementSample tombstones = new PlacementSample();
+  private final Map<StoredKey, CommitTrail> commits = new HashMap<>();
   private int partitionsSeen;
 
   TopicSearch(
@@ -92,7 +94,11 @@ final class TopicSearch {
   /**
    * @param aliases of the keys that are wanted
    */
-  void search(TopicPartition partition, List<ReplicaSource> sources, Set<Bytes> aliases) {
+  void search(
+      TopicPartition partition,
+      List<ReplicaSource> sources,
+      Set<Bytes> aliases,
+      Consumer<Bytes> everyKey) {
     has(partition);
     Map<ReplicaSource, ReplicaScan> scans = new LinkedHashMap<>();
     Map<Long, Map<String, Optional<Obstacle>>> obstacles = new HashMap<>();
@@ -106,8 +112,10 @@ final class TopicSearch {
                   reader,
                   aliases,
                   expiry(replica),
-                  (key, hasValue) ->
-                      (hasValue ? values : tombstones).add(key, partition.partition()));
+                  (key, hasValue) -> {
+                    (hasValue ? values : tombstones).add(key, partition.partition());
+                    everyKey.accept(key);
+                  });
           walk(source, replica, scan);
           scan.finish();
           scans.put(source, scan);
@@ -125,7 +133,14 @@ final class TopicSearch {
     Map<Bytes, KeyForm> keys = new LinkedHashMap<>();
     all.forEach(scan -> scan.traces.forEach((bytes, trace) -> keys.putIfAbsent(bytes, trace.key)));
     Optional<ShortIsr> shortIsr = shortIsrs.apply(partition);
-    keys.values().forEach(key -> stored.add(StoredKey.of(partition, key, all, shortIsr)));
+    for (KeyForm key : keys.values()) {
+      StoredKey found = StoredKey.of(partition, key, all, shortIsr);
+      stored.add(found);
+      all.stream()
+          .flatMap(scan -> scan.trace(key.bytes()).map(trace -> trace.commits).stream())
+          .reduce(CommitTrail::orFuller)
+          .ifPresent(trail -> commits.put(found, trail));
+    }
     searched.add(
         new TopicFacts.Searched(
             partition,
@@ -158,6 +173,10 @@ final class TopicSearch {
             tombstones),
         searched.stream().sorted(Comparator.comparing(TopicFacts.Searched::partition)).toList(),
         reasons);
+  }
+
+  Map<StoredKey, CommitTrail> commits() {
+    return commits;
   }
 
   List<StoredKey> stored() {

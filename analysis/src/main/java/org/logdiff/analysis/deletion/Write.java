@@ -3,6 +3,7 @@ package org.logdiff.analysis.deletion;
 import java.util.OptionalLong;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.format.internal.OffsetCommitRecord;
 
 /**
  * One record of a key.
@@ -10,6 +11,7 @@ import org.logdiff.analysis.replica.key.KeyHash;
  * @param producerId negative for a producer without idempotence
  * @param valueHash null for a tombstone
  * @param deleteHorizonMs of its batch
+ * @param commit null unless the key is that of a group's committed offset
  */
 public record Write(
     long offset,
@@ -18,7 +20,8 @@ public record Write(
     Content content,
     KeyHash valueHash,
     Outcome outcome,
-    OptionalLong deleteHorizonMs) {
+    OptionalLong deleteHorizonMs,
+    OffsetCommitRecord commit) {
   /** What the record has for a value. */
   public enum Content {
     VALUE,
@@ -32,7 +35,8 @@ public record Write(
   }
 
   Write with(Outcome ended) {
-    return new Write(offset, timestampMs, producerId, content, valueHash, ended, deleteHorizonMs);
+    return new Write(
+        offset, timestampMs, producerId, content, valueHash, ended, deleteHorizonMs, commit);
   }
 
   /** The one with the higher offset, or else the first. Either may be null. */

@@ -2,6 +2,7 @@ package org.logdiff.cli.key;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.deletion.KeyAnswer;
+import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyForm;
 import org.logdiff.analysis.deletion.KeyInquiry;
@@ -23,6 +25,7 @@ import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerWords;
 import org.logdiff.cli.key.cause.ComparisonWords;
 import org.logdiff.cli.key.cause.GroupOffsetWords;
+import org.logdiff.cli.key.cause.LongerKeys;
 import org.logdiff.cli.key.cause.ReaderWords;
 import org.logdiff.cli.key.cause.StableOffsetWords;
 import org.logdiff.cli.key.history.KeyHistory;
@@ -38,6 +41,7 @@ final class KeyQuestion {
   private final KeyInquiry inquiry;
   private final KeyForm.Reader forms;
   private final Optional<Bytes> typed;
+  private final Optional<LongerKeys> longer;
   private final Set<String> topicsWithKey = new HashSet<>();
   private Map<String, Assessment> compared = Map.of();
 
@@ -48,6 +52,8 @@ final class KeyQuestion {
     this.inquiry = inquiry;
     this.forms = forms;
     this.typed = typed;
+    longer = typed.map(LongerKeys::new);
+    longer.ifPresent(keys -> inquiry.showKeysTo(keys::note));
   }
 
   /** The tombstone may be in any partition of the key's topic, also in one that is not selected. */
@@ -106,7 +112,7 @@ final class KeyQuestion {
   List<Answer> answers(KeyDiagnosis diagnosis, KeySearch search, KeyDisclosure keys) {
     if (diagnosis.answers().isEmpty() && search.replicasSearched() > 0) {
       return search.histories().isEmpty()
-          ? List.of(ReaderWords.of(diagnosis, search.replicasSearched(), search.gaps().isEmpty()))
+          ? List.of(ofAbsentKey(diagnosis, search))
           : search.histories().stream()
               .flatMap(
                   history ->
@@ -117,15 +123,27 @@ final class KeyQuestion {
               .limit(1)
               .toList();
     }
+    // A group's reset comes before its ordinary keys, of which the screen has room for only a few.
     return diagnosis.answers().stream()
+        .sorted(
+            Comparator.comparing(
+                facts ->
+                    facts.cause().compareTo(KeyCause.WRITTEN_AGAIN) >= 0
+                        && GroupOffsetWords.of(diagnosis, facts, search.histories()).isEmpty()))
         .map(
             facts ->
                 withComparison(
-                    GroupOffsetWords.of(facts, search.histories())
+                    GroupOffsetWords.of(diagnosis, facts, search.histories())
                         .orElseGet(() -> AnswerWords.of(diagnosis, facts, typed)),
                     search,
                     keys))
         .toList();
+  }
+
+  private Answer ofAbsentKey(KeyDiagnosis diagnosis, KeySearch search) {
+    Answer answer = ReaderWords.of(diagnosis, search.replicasSearched(), search.gaps().isEmpty());
+    longer.ifPresent(keys -> keys.addTo(answer));
+    return answer;
   }
 
   private Answer withComparison(Answer answer, KeySearch search, KeyDisclosure keys) {

@@ -4,7 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.deletion.GroupOffset;
+import org.logdiff.analysis.deletion.GroupOffset.Origin;
 import org.logdiff.analysis.deletion.KeyAnswer;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.RemovedOffset;
 import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.deletion.Write;
@@ -14,12 +17,15 @@ import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 
-/** The answer for a committed offset that is gone. No application reads that tombstone. */
+/**
+ * The answer for a committed offset that is gone or was reset. No application reads that tombstone.
+ */
 public final class GroupOffsetWords {
   private GroupOffsetWords() {}
 
   /** Empty for any other key. */
-  public static Optional<Answer> of(KeyAnswer facts, List<KeyHistory> histories) {
+  public static Optional<Answer> of(
+      KeyDiagnosis diagnosis, KeyAnswer facts, List<KeyHistory> histories) {
     StoredKey key = facts.subject();
     long tombstoneOffset = key.tombstone().map(Write::offset).orElse(-1L);
     Optional<Bytes> lastValue =
@@ -37,12 +43,20 @@ public final class GroupOffsetWords {
                         && each.outcome() != Explained.Outcome.OPEN)
             .max(Comparator.comparingLong(KeyHistory.Version::offset))
             .flatMap(KeyHistory.Version::value);
-    return RemovedOffset.of(facts, lastValue).map(removed -> answer(facts, removed));
+    Optional<GroupOffset> commits = Optional.ofNullable(diagnosis.groupOffsets().get(key));
+    return RemovedOffset.of(facts, lastValue)
+        .map(removed -> answer(facts, removed, commits))
+        .or(() -> commits.flatMap(each -> new ResetWords(each).answer(facts)));
   }
 
-  private static Answer answer(KeyAnswer facts, RemovedOffset removed) {
+  private static Answer answer(
+      KeyAnswer facts, RemovedOffset removed, Optional<GroupOffset> commits) {
     Write tombstone = facts.subject().tombstone().orElseThrow();
     String offset = removed.committed().isPresent() ? " " + removed.committed().getAsLong() : "";
+    Origin origin =
+        commits
+            .map(each -> each.originOf(each.trail().last().orElseThrow(), tombstone.timestampMs()))
+            .orElse(Origin.UNKNOWN);
     String fate =
         switch (removed.reason()) {
           case EXPIRED -> "expired";
@@ -56,7 +70,7 @@ public final class GroupOffsetWords {
                 "The group's committed offset%s %s%s, so its consumers start where auto.offset.reset says."
                     .formatted(
                         offset,
-                        fate,
+                        origin == Origin.DELETED_TOPIC ? "was removed" : fate,
                         tombstone.timestampMs() < 0
                             ? ""
                             : " at " + Times.readable(tombstone.timestampMs())))
@@ -67,16 +81,24 @@ public final class GroupOffsetWords {
                         ? "."
                         : ", " + Figures.duration(removed.ageMs()) + " after the last commit."))
             .detail(
-                "With auto.offset.reset=latest, the default, the consumers skip the records that they have not read. With earliest, they read everything again.")
-            .advise(
-                offset.isEmpty()
-                    ? "Stop the group's consumers, and choose their position with kafka-consumer-groups.sh --reset-offsets. The log no longer has the last commit."
-                    : "To go on where the group stopped, stop its consumers, and run kafka-consumer-groups.sh --reset-offsets --to-offset"
-                        + offset
-                        + " for this partition.");
+                "With auto.offset.reset=latest, the default, the consumers skip the records that they have not read. With earliest, they read everything again.");
+    if (origin == Origin.DELETED_TOPIC) {
+      return answer.detail(new ResetWords(commits.orElseThrow()).deletedTopic());
+    }
+    commits.ifPresentOrElse(
+        each ->
+            new ResetWords(each)
+                .advise(
+                    "To go on with the first record that the group has not read",
+                    each.trail().last().orElseThrow(),
+                    tombstone.timestampMs(),
+                    answer),
+        () ->
+            answer.advise(
+                "Stop the group's consumers, and choose their position with kafka-consumer-groups.sh --reset-offsets. The log no longer has the last commit."));
     if (removed.reason() != RemovedOffset.Reason.EXPIRED) {
       answer.detail(
-          "The deletion of the group, of its offsets or of the topic writes the same tombstone. If the topic was created again, the old offset does not fit it.");
+          "The deletion of the group, of its offsets or of the topic writes the same tombstone.");
     }
     if (removed.reason() != RemovedOffset.Reason.PROBABLY_DELETED) {
       answer.advise(
