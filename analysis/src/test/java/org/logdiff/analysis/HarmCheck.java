@@ -162,6 +162,10 @@ final class HarmCheck {
         if (!isOnlyOnThoseAway(finding.offset())) {
           problems.add(Harm.FALSE_ALARM + ": " + text(finding));
         }
+      } else if (finding.kind() == FindingKind.MISSING_BEGINNING) {
+        if (!lacksServedBeginning(finding)) {
+          problems.add(Harm.FALSE_ALARM + ": " + text(finding));
+        }
       } else if (wrong.isEmpty()) {
         problems.add(Harm.FALSE_ALARM + ": " + text(finding));
       } else if (blames(finding) && !wrong.contains(finding.replica())) {
@@ -205,6 +209,18 @@ final class HarmCheck {
                 .filter(NotExamined::leavesVerdictOpen)
                 .map(NotExamined::replica))
         .anyMatch(replica::equals);
+  }
+
+  /** ElectionLawTest checks that the settings keep those records. */
+  private boolean lacksServedBeginning(Finding finding) {
+    long start =
+        aftermath
+            .replica(Integer.parseInt(finding.replica().replace("kafka", "")))
+            .logStartOffset();
+    return aftermath.replicas().stream()
+        .filter(ReplicaState::inSync)
+        .flatMap(replica -> replica.records().stream())
+        .anyMatch(record -> record.offset() < start && record.value() != null);
   }
 
   private boolean isOnlyOnThoseAway(long offset) {

@@ -128,8 +128,11 @@ record BeginningWords(Subject subject) {
                   target -> target.leaders().order(),
                   TOOLS.electPreferred("purged.json")));
     }
-    return advice.risk(
-        "The records are deleted for good, on all replicas. A consumer that has not read them goes by its auto.offset.reset.");
+    return advice
+        .say(
+            "If logdiff watch or --state has stored this finding, it may go on reporting the records as lost. Accept that with --known.")
+        .risk(
+            "The records are deleted for good, on all replicas. A consumer that has not read them goes by its auto.offset.reset.");
   }
 
   private static List<Integer> withShortReplicaFirst(Target target) {
