@@ -29,22 +29,38 @@ public final class LoadedLogdiff {
   public Answer run(Object... arguments) throws ReflectiveOperationException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Class<?> console = loader.loadClass("org.logdiff.cli.console.Console");
+    Object own =
+        console
+            .getConstructor(
+                OutputStream.class,
+                OutputStream.class,
+                boolean.class,
+                boolean.class,
+                boolean.class,
+                Map.class)
+            .newInstance(out, out, false, false, true, Map.of());
+    if (Stream.of(arguments).anyMatch(each -> each.toString().endsWith(".tar.zst"))) {
+      unpackArchives(own);
+    }
     Object status =
         loader
             .loadClass("org.logdiff.cli.Program")
             .getMethod("run", console, String[].class)
-            .invoke(
-                null,
-                console
-                    .getConstructor(
-                        OutputStream.class,
-                        OutputStream.class,
-                        boolean.class,
-                        boolean.class,
-                        boolean.class,
-                        Map.class)
-                    .newInstance(out, out, false, false, true, Map.of()),
-                Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+            .invoke(null, own, Stream.of(arguments).map(Object::toString).toArray(String[]::new));
     return new Answer((int) status, out.toString(StandardCharsets.UTF_8));
+  }
+
+  /** As the program's main class does. */
+  private void unpackArchives(Object console) throws ReflectiveOperationException {
+    Class<?> unpacker = loader.loadClass("org.logdiff.cli.input.unpack.Unpacker");
+    Class<?> view = loader.loadClass("org.logdiff.format.disk.EvidenceView");
+    Object archives =
+        unpacker
+            .getConstructor(Path.class)
+            .newInstance(Path.of(System.getProperty("java.io.tmpdir")));
+    console
+        .getClass()
+        .getMethod("use", view)
+        .invoke(console, view.getConstructor(unpacker.getInterfaces()).newInstance(archives));
   }
 }

@@ -20,6 +20,12 @@ import org.logdiff.brokers.trial.LoadedLogdiff;
 
 /** Copies all nodes of a cluster, each time into a new numbered folder. */
 final class Copies {
+  /**
+   * On all other occasions, the operator is in a hurry, and does not wait to copy the controller.
+   */
+  static final String STEADY = "steady";
+
+  private static final int CONTROLLER_LATER_MS = 30_000;
   private static final int ATTEMPTS = 3;
 
   enum Pace {
@@ -56,8 +62,12 @@ final class Copies {
   Evidence byTar(String occasion, Tar tar, Pace pace, int stopped) throws Exception {
     Path to = next(occasion, tar, pace);
     List<Callable<Boolean>> jobs = new ArrayList<>();
-    cluster.allNodes().forEach(node -> jobs.add(() -> copy(node, tar, pace, to)));
+    cluster.brokers().forEach(node -> jobs.add(() -> copy(node, tar, pace, to)));
     boolean isWhole = !run(jobs, pace.isAtOnce).contains(false);
+    if (occasion.equals(STEADY) && (tar == Tar.MANUAL || tar == Tar.KUBERNETES)) {
+      Thread.sleep(CONTROLLER_LATER_MS);
+    }
+    isWhole &= copy(cluster.node(Cluster.CONTROLLER), tar, pace, to);
     return keep(
         to, "tar, " + tar, isWhole ? Evidence.Truth.HEALTHY : Evidence.Truth.INCOMPLETE, stopped);
   }

@@ -87,16 +87,16 @@ final class OrdinaryDay {
   }
 
   private void steady() throws Exception {
-    askRunning("steady", Evidence.NONE);
+    askRunning(Copies.STEADY, Evidence.NONE);
     List<Callable<Evidence>> jobs = new ArrayList<>();
     for (Tar tar : Tar.values()) {
       for (Copies.Pace pace : Copies.Pace.values()) {
-        jobs.add(() -> copies.byTar("steady", tar, pace, Evidence.NONE));
+        jobs.add(() -> copies.byTar(Copies.STEADY, tar, pace, Evidence.NONE));
       }
     }
     Copies.run(jobs, true);
-    copies.slim("steady", false, Evidence.NONE);
-    copies.slim("steady", true, Evidence.NONE);
+    copies.slim(Copies.STEADY, false, Evidence.NONE);
+    copies.slim(Copies.STEADY, true, Evidence.NONE);
   }
 
   /** The first copy has the moved replica on neither broker, and the second has it on both. */

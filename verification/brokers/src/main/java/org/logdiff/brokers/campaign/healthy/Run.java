@@ -12,11 +12,12 @@ import java.util.regex.Pattern;
  */
 record Run(Evidence evidence, List<String> words, int status, String text, JsonNode json) {
   static final String CONTROLLER = "--bootstrap-controller";
+  static final String BROKERS_WERE = "--brokers-were";
 
   /** A loss can be stated without any error, on the screen alone. */
   private static final Pattern LOSS =
       Pattern.compile(
-          "(?i)committed records are missing|has the committed offsets|would (lose|destroy) records|is lost if");
+          "(?i)committed records are missing|has the committed offsets|would (lose|destroy) records|(?<!unless the broker was running, )it is lost if");
 
   private static final Pattern HARMFUL_STEP =
       Pattern.compile(
@@ -33,10 +34,14 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
           ? List.of()
           : List.of("misses the loss");
     }
+    if (startsRunningBroker() && asksWhetherRunning() && firstStepIs("check-brokers-are-down")) {
+      // A power failure leaves the same files, and that step ends the plan.
+      return hasUnconditionalError() ? List.of("states a loss") : List.of();
+    }
     List<String> faults = new ArrayList<>();
     if (json.findValuesAsText("severity").contains("error")
         || !json.path("lostMarkers").isEmpty()
-        || LOSS.matcher(text.replaceAll("\\s+", " ")).find()) {
+        || (!asksForController() && LOSS.matcher(text.replaceAll("\\s+", " ")).find())) {
       faults.add("states a loss");
     }
     if (json.path("blocked").findValuesAsText("waiting").contains("does-not-help")) {
@@ -61,12 +66,38 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
         && json.at("/plan/steps/0").toString().contains(CONTROLLER);
   }
 
+  /** Whether the first step is a question, whose answer the trial gives in a second run. */
+  boolean asksWhetherRunning() {
+    return !words.contains(BROKERS_WERE)
+        && (firstStepIs("ask-whether-running") || firstStepIs("check-brokers-are-down"));
+  }
+
+  boolean isSecondRun() {
+    return words.contains(BROKERS_WERE) || words.contains(CONTROLLER);
+  }
+
+  private boolean firstStepIs(String type) {
+    return json.at("/plan/steps/0").findValuesAsText("type").contains(type);
+  }
+
+  private boolean hasUnconditionalError() {
+    return json.findParents("severity").stream()
+        .filter(finding -> finding.path("severity").asText().equals("error"))
+        .anyMatch(
+            finding ->
+                !finding.path("summary").asText().matches("(?is).*if the brokers are down.*"));
+  }
+
+  private boolean startsRunningBroker() {
+    return command().equals("start") && evidence.stopped() == Evidence.NONE;
+  }
+
   private boolean mayStayOpen() {
-    boolean startsRunningBroker = command().equals("start") && evidence.stopped() == Evidence.NONE;
     return status == (command().equals("txns") ? 2 : 3)
         && !json.isMissingNode()
         && (evidence.truth() == Evidence.Truth.INCOMPLETE
-            || startsRunningBroker
+            || startsRunningBroker()
+            || asksWhetherRunning()
             || asksForController());
   }
 }

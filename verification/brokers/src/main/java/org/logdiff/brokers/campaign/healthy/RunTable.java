@@ -15,7 +15,12 @@ final class RunTable {
 
   void add(String name, Run run) {
     List<String> faults = run.faults();
-    rows.computeIfAbsent(run.evidence().way() + " | " + run.command(), any -> new ArrayList<>())
+    rows.computeIfAbsent(
+            run.evidence().way()
+                + " | "
+                + run.command()
+                + (run.isSecondRun() ? ", second run" : ""),
+            any -> new ArrayList<>())
         .add(new Entry(run.status(), !faults.isEmpty()));
     System.out.println(
         name

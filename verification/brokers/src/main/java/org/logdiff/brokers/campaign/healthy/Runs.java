@@ -65,6 +65,14 @@ record Runs(LoadedLogdiff logdiff, Path folder, RunTable table) {
         Files.exists(json) ? new ObjectMapper().readTree(json.toFile()) : MissingNode.getInstance();
     Run run = new Run(evidence, words, answer.status(), answer.text(), report);
     table.add(name, run);
+    if (run.asksWhetherRunning()) {
+      String truth = evidence.truth() == Evidence.Truth.LOSS ? "down" : "running";
+      ask(
+          evidence,
+          command,
+          suffix + "-answered",
+          Stream.concat(arguments.stream(), Stream.of(Run.BROKERS_WERE, truth)).toList());
+    }
     return run;
   }
 }

@@ -21,7 +21,8 @@ enum Tar {
   private static final Path CHAPTER = Path.of("docs/03-evidence.md");
   private static final String ALL_PARTITIONS = "[!_]*/ _[!_]*/";
   private static final Pattern MISSED =
-      Pattern.compile("(\\.log|\\.txnindex|-\\d+/?): .*(removed|shrank|No such file)");
+      Pattern.compile(
+          "(?m)^tar: \\S+(?<!\\.deleted|\\.cleaned|\\.tmp): .*(removed|shrank|No such file)");
 
   /** Both run their last argument on this machine, where tar pauses for a second $PAUSES times. */
   private static final String STAND_INS =
@@ -38,7 +39,7 @@ enum Tar {
 
   /**
    * @param seconds about how long the copy takes, as if the log dir were large
-   * @return false if tar has said that it missed a segment or a partition
+   * @return false if tar has said that it missed a file that matters
    */
   boolean copy(Path logDir, Path to, int seconds) throws IOException, InterruptedException {
     DataFiles.delete(to);

@@ -18,6 +18,8 @@ class RunTest {
     "INCOMPLETE, compare, 3, undetermined, rebuild-on-disk, plans rebuild-on-disk",
     "HEALTHY, start, 3, undetermined, stop, plans stop",
     "HEALTHY, txns, 0, open, abort-transaction, plans abort-transaction",
+    "HEALTHY, compare, 3, The files fit both, ask-whether-running, ''",
+    "HEALTHY, compare, 3, Committed records are missing, ask-whether-running, states a loss",
     "LOSS, check, 0, no error, compare, misses the loss"
   })
   void anAnswerIsHeldAgainstTheTruth(
