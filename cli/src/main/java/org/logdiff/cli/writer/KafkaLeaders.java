@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.logdiff.analysis.usage.DirectoryUsage.Records;
 
 /** The leaders of a running cluster. Each client is created when it is first needed. */
 final class KafkaLeaders implements Leaders {
@@ -102,12 +104,30 @@ final class KafkaLeaders implements Leaders {
     }
   }
 
-  private TopicRules ask(String topic) throws ExecutionException, InterruptedException {
+  @Override
+  public void reassign(Map<TopicPartition, List<Integer>> replicas) throws IOException {
+    Map<TopicPartition, Optional<NewPartitionReassignment>> lists = new HashMap<>();
+    replicas.forEach(
+        (partition, ids) -> lists.put(partition, Optional.of(new NewPartitionReassignment(ids))));
+    try {
+      admin().alterPartitionReassignments(lists).all().get();
+    } catch (ExecutionException e) {
+      throw new IOException("the reassignment has failed", e.getCause());
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+  }
+
+  private Admin admin() {
     if (admin == null) {
       admin = Admin.create(settings());
     }
+    return admin;
+  }
+
+  private TopicRules ask(String topic) throws ExecutionException, InterruptedException {
     TopicDescription description =
-        admin
+        admin()
             .describeTopics(
                 List.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true))
             .allTopicNames()
@@ -115,7 +135,7 @@ final class KafkaLeaders implements Leaders {
             .get(topic);
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     Map<String, String> settings = new HashMap<>();
-    admin
+    admin()
         .describeConfigs(List.of(resource))
         .all()
         .get()

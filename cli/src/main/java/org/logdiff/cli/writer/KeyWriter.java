@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -31,6 +33,7 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>{@code gaps PARTITIONS}, which looks for offsets without a record from those offsets on.
  *   <li>{@code confirm ROWS LIST PARTITIONS}, which needs no cluster; see {@link Candidates}.
  *   <li>{@code may-write TOPIC...}
+ *   <li>{@code reassign LISTS}, whose lines are {@code TOPIC PARTITION REPLICAS}.
  * </ul>
  *
  * Without arguments it only shows that this Java and this class path can run it.
@@ -125,6 +128,13 @@ public final class KeyWriter {
       }
       case "dry-run" ->
           new RowWriter(session, operands.get(1), true).write(Path.of(operands.get(0)));
+      case "reassign" ->
+          session
+              .leaders()
+              .reassign(
+                  byPartition(
+                      Path.of(operands.get(0)),
+                      ids -> Stream.of(ids.split(",", -1)).map(Integer::valueOf).toList()));
       case "may-write" -> {
         for (String topic : operands) {
           session.writable(topic);
@@ -183,12 +193,17 @@ public final class KeyWriter {
   }
 
   private static Map<TopicPartition, Long> offsetsIn(Path file) throws IOException {
-    Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+    return byPartition(file, Long::valueOf);
+  }
+
+  private static <T> Map<TopicPartition, T> byPartition(Path file, Function<String, T> thirdField)
+      throws IOException {
+    Map<TopicPartition, T> values = new LinkedHashMap<>();
     for (String line : Files.readAllLines(file)) {
       String[] fields = line.split(" ", -1);
-      offsets.put(
-          new TopicPartition(fields[0], Integer.parseInt(fields[1])), Long.valueOf(fields[2]));
+      values.put(
+          new TopicPartition(fields[0], Integer.parseInt(fields[1])), thirdField.apply(fields[2]));
     }
-    return offsets;
+    return values;
   }
 }

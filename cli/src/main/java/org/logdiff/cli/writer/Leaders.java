@@ -4,11 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/** What the writer asks of the leaders of partitions. */
+/** What the writer asks of the leaders of partitions, and of the controller. */
 public interface Leaders extends Closeable {
   /** Stands for the offset of a record that no broker has acknowledged. */
   long UNACKNOWLEDGED = -1;
@@ -40,4 +41,7 @@ public interface Leaders extends Closeable {
       throws IOException;
 
   Sent send(TopicPartition partition, List<Message> messages) throws IOException;
+
+  /** Unlike Kafka's tool, the controller accepts a list in which a present replica is down. */
+  void reassign(Map<TopicPartition, List<Integer>> replicas) throws IOException;
 }

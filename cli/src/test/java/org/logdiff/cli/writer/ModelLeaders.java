@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.analysis.usage.DirectoryUsage.Records;
 
 /** One log for each topic, in memory. {@code KeyWriterIT} has the same races on a real broker. */
 public final class ModelLeaders implements Leaders {
@@ -34,6 +36,7 @@ public final class ModelLeaders implements Leaders {
   public final List<Message> sent = new ArrayList<>();
   public Predicate<String> mayWrite = topic -> true;
   public BiConsumer<String, Message> afterAppend = (topic, message) -> {};
+  public Consumer<Map<TopicPartition, List<Integer>>> controller = lists -> {};
   final Map<String, String> settings = new HashMap<>();
   Runnable whileWaiting = () -> {};
   boolean losesAcknowledgements;
@@ -47,6 +50,11 @@ public final class ModelLeaders implements Leaders {
 
   private List<Entry> log(String topic) {
     return logs.computeIfAbsent(topic, any -> new ArrayList<>());
+  }
+
+  @Override
+  public void reassign(Map<TopicPartition, List<Integer>> replicas) {
+    controller.accept(replicas);
   }
 
   public void skipTo(String topic, long offset) {

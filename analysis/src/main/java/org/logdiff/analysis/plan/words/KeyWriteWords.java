@@ -62,7 +62,7 @@ record KeyWriteWords(Subject subject) {
             .say(
                 "The replicas need no write. But consumers may have read a wrong replica of "
                     + subject.partitions()
-                    + ", and a rebuild does not correct what they have stored. Skip this step unless a consumer's team asks for it. "
+                    + ", and a rebuild does not correct what they have stored. That includes mirrors such as MirrorMaker 2, and other readers without a group, which the evidence does not show. Skip this step only if no reader keeps a copy of the data. "
                     + readers())
             .say(
                 streams.isEmpty()

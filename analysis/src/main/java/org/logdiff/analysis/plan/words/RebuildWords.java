@@ -314,12 +314,14 @@ record RebuildWords(Subject subject) {
                         : TOOLS.listDirectories(node, partitions)))
         .asking(WAIT_UNTIL_DIRECTORY_DROPPED)
         .say("Add it again." + bytes() + byHand("its id last"), addAgain)
+        .say(
+            "If another broker has failed meanwhile, the tool answers \"Unknown broker id\", and writes may fail. While a correct replica leads, give the tool the lists without the failed broker, and add that broker again when it runs.")
         .say("Wait until it is back in the ISR.", describe())
         .asking(WAIT_UNTIL_IN_ISR)
         .say(
             "To limit the rate of copying, run the script of --plan-script with --throttle BYTES_PER_SECOND. It removes the throttle afterwards.")
         .risk(
-            "Meanwhile there is one replica fewer. The broker deletes its old log, and copies all that the leader has, faults too."
+            "Until the broker has caught up, there is one replica fewer. With three replicas and min.insync.replicas=2, these partitions tolerate no further failure. The broker deletes its old log, and copies all that the leader has, faults too."
                 + ifStatementIsFalse());
   }
 

@@ -23,6 +23,7 @@ public enum FixedPart {
       "state",
       "settings",
       "replicas",
+      "failures",
       "postponed",
       "values",
       "decisions",

@@ -16,12 +16,25 @@ say() { printf '%s\n' "$*"; }
 # "set -e" in all of that function, which must then check each command itself.
 stop() {
   if "$acts"; then say "Stopped: $*" >&2; else say "As the cluster is now, it would stop here: $*" >&2; fi
+  note_refusal "$*"
   exit 1
+}
+
+# A dry run goes on after a step that would stop, and repeats the reasons at its end. logdiff leaves
+# its own reasons in $work/refused.
+note_refusal() {
+  ! "$acts" && [ -n "${step:-}" ] && [ -d "${work:-}" ] || return 0
+  {
+    say "  Step $step: $1"
+    [ ! -s "$work/refused" ] || sed 's/^/    /' "$work/refused"
+  } >>"$work/refusals"
+  rm -f "$work/refused"
 }
 
 # For what the script cannot do: it goes on, and ends with status 1.
 leave_out() {
   say "Left out: $*" >&2
+  note_refusal "it leaves out $*"
   left_out=1
 }
 

@@ -136,6 +136,7 @@ check_compared() {
   [ ! -e "$work/compared" ] || return 0
   { repaired_partitions && among "$work/topics" "$state/repairing"; } | sort -u |
     of_finished_partitions - >"$work/repaired"
+  [ ! -s "$state/replicas" ] || check_replication "$work/repaired"
   if "$acts" && [ -s "$work/repaired" ]; then
     describe
     check_all_in_sync "$work/repaired"
@@ -200,6 +201,8 @@ undo_changes() {
   among "$work/undone" "$state/paused" >"$work/resumed"
   resume_topics "$work/resumed"
   resume_resources "$work/undone"
+  check_replication "$work/undone"
+  forget replicas "$work/undone"
   forget repairing "$work/undone"
   forget topics "$work/undone"
 }
@@ -389,6 +392,7 @@ main() {
   if ! "$acts"; then
     [ -n "$BOOTSTRAP_SERVER" ] || say 'No cluster was asked: give HOST:PORT to have the steps checked.'
     ((left_out == 0)) || say 'Nothing was changed. A step above would stop, or be left out.'
+    [ ! -s "$work/refusals" ] || awk '!seen[$0]++' "$work/refusals"
     ((left_out)) || say 'Nothing was changed. Add --execute to carry out the plan.'
   elif ((left_out == 0)) && [ -s "$work/for-owners" ]; then
     say "The plan is carried out on the cluster. The steps for the applications are still to be done:$(<"$work/for-owners")."

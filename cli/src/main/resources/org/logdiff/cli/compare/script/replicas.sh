@@ -23,7 +23,10 @@ sorted() { tr , '\n' <<<"$1" | sort -n | tr '\n' ,; }
 
 # Without --execute the first description stands, with what the steps would have changed in it.
 look() {
-  if "$acts"; then describe; fi
+  if "$acts"; then
+    describe
+    report_writes
+  fi
   with_present "$1"
 }
 
@@ -60,9 +63,12 @@ reassign() {
   if try_kafka kafka-reassign-partitions --execute --additional \
     --reassignment-json-file "$work/partitions.json"; then
     return
+  elif tool_said 'Unknown broker id'; then
+    reassign_with_stopped_broker "$1"
+    return
   fi
   if "${is_undoing:-false}" ||
-    tool_said 'Timeout|timed out|(correct|active) controller|alive|registered|unknown broker|does not host|in progress' ||
+    tool_said 'Timeout|timed out|(correct|active) controller|alive|registered|does not host|in progress' ||
     ! { is_denied || tool_said 'Error reassigning partition|Unsupported|not support|PolicyViolation'; }; then
     stop_after kafka-reassign-partitions
   fi
@@ -74,16 +80,31 @@ reassign() {
   stop 'the cluster refuses reassignments. Assignments and settings are as they were before the repair.'
 }
 
-# holds_for_all FILE CONDITION: a test for "await". The condition is awk's, on the rows of $work/present.
-holds_for_all() {
-  look "$1"
-  awk "{ leader = \$3; replicas = \$4; is_moving = \$7 == \"true\" } !($2) { exit 1 }" "$work/present" || is_reached=false
+# has_all LIST IDS
+has_all() {
+  local broker
+  for broker in ${2//,/ }; do has "$1" "$broker" || return; done
 }
 
-# Rows: TOPIC PARTITION REPLICAS.
-is_assigned() { holds_for_all "$1" '!is_moving && replicas "" == $9'; }
-is_led_by_first() { holds_for_all "$1" 'index(replicas ",", leader ",") == 1'; }
-is_at_rest() { holds_for_all "$1" '!is_moving'; }
+# A test for "await", with rows TOPIC PARTITION REPLICAS. Kafka takes a replica away only while all
+# others are in the ISR (PartitionReassignmentReplicas), so the wait also ends if one of them is not.
+is_assigned() {
+  local replicas isr is_moving wanted
+  look "$1"
+  while read -r _ _ _ replicas isr _ is_moving _ wanted _; do
+    if "$is_moving"; then ! has_all "$isr" "$wanted"; else [ "$replicas" = "$wanted" ]; fi || is_reached=false
+  done <"$work/present"
+}
+
+is_led_by_first() {
+  local topic partition leader replicas isr
+  look "$1"
+  while read -r topic partition leader replicas isr _; do
+    has "$isr" "${replicas%%,*}" ||
+      stop "broker ${replicas%%,*} was to lead $topic-$partition, but has left the ISR. Run this again."
+    [ "$leader" = "${replicas%%,*}" ] || is_reached=false
+  done <"$work/present"
+}
 
 # Gives the replicas of each row TOPIC PARTITION REPLICAS that order, and elects the first.
 reorder() {
@@ -182,8 +203,12 @@ restore_order() {
 # list_directories BROKER FILE: writes into $work/held those rows whose partition the broker has. It
 # fails for a broker that is down, and an offline log dir lists nothing, whatever it holds.
 list_directories() {
-  kafka kafka-log-dirs --describe --broker-list "$1" \
-    --topic-list "$(awk '!seen[$1]++ { printf "%s%s", (n++ ? "," : ""), $1 }' "$2")"
+  if ! try_kafka kafka-log-dirs --describe --broker-list "$1" \
+    --topic-list "$(awk '!seen[$1]++ { printf "%s%s", (n++ ? "," : ""), $1 }' "$2")"; then
+    ! tool_said 'brokers do not exist' ||
+      stop "broker $1 is down, and a reassignment rebuilds only a running broker. Check it with logdiff start, start it, and run this again."
+    stop_after kafka-log-dirs
+  fi
   grep -q '"logDir":' "$work/out" || stop "kafka-log-dirs.sh lists no log dir of broker $1."
   ! grep -q '"error":"' "$work/out" || stop "a log dir of broker $1 is offline. Repair that first."
   tr '{},' '[\n*]' <"$work/out" >"$work/fields"
@@ -224,18 +249,53 @@ is_in_sync() {
   done <"$work/present"
 }
 
+# has_copied BROKER FILE, with rows TOPIC PARTITION SOURCES. If another broker has taken over, the copy
+# may have that broker's faults, and does not count. Older controllers leave the reassignment open
+# for as long as any replica is down.
+has_copied() {
+  local topic partition leader replicas isr is_moving sources
+  look "$2"
+  renew_pause
+  while read -r topic partition leader replicas isr _ is_moving _ sources _; do
+    if ! has "$sources,$1,none" "$leader"; then
+      rm -f "$state/dropped"
+      stop "the leader of $topic-$partition is $leader, but only the brokers $sources are known to be correct, so broker $1 may have copied a wrong log. Run this again when one of them is in the ISR, which repeats the rebuild."
+    fi
+    if ! has "$isr" "$1" || { "$is_moving" && has_all "$isr" "$replicas"; }; then is_reached=false; fi
+  done <"$work/present"
+}
+
+# Takes the partitions without a source in the ISR out of $work/short and $work/whole, so that they
+# do not keep the others of their batch waiting.
+leave_out_sourceless() {
+  local name
+  awk '{ for (i = split($9, ids, ","); i; i--) if ($3 != "none" && index("," $5 ",", "," ids[i] ",")) next; print }' \
+    "$work/present" >"$work/sourceless"
+  for name in short whole; do
+    except "$work/sourceless" "$work/$name" >"$work/rest"
+    mv "$work/rest" "$work/$name"
+  done
+}
+
 # The second half of a rebuild, also after an interruption. It never takes a replica away.
 add_broker_again() {
-  local topic partition replicas broker sources whole of_step is_undoing=true
+  local topic partition replicas is_moving broker sources whole of_step is_undoing=true
   read -r _ _ _ broker _ _ of_step <"$state/rebuild"
   awk '{ print $1, $2, $5, $6 }' "$state/rebuild" >"$work/rebuilt"
-  await "no reassignment of $(names "$work/rebuilt") is under way" is_at_rest "$work/rebuilt"
+  look "$work/rebuilt"
   : >"$work/short"
   : >"$work/whole"
-  while read -r topic partition _ replicas _ _ _ _ sources whole; do
+  while read -r topic partition _ replicas _ _ is_moving _ sources whole; do
     if has "$replicas" "$broker"; then
       # Unless it is back already, it was never taken out, and the step is still to do.
-      [ -e "$state/dropped" ] || of_step=
+      [ ! -e "$state/dropped" ] || continue
+      of_step=
+      # The earlier list cancels a removal that still waits.
+      if "$is_moving" && [ "$(sorted "$replicas")" = "$(sorted "$whole")" ]; then
+        say "$topic $partition $whole" >>"$work/whole"
+      fi
+    elif "$is_moving"; then
+      stop "$topic-$partition is being reassigned. Run this again afterwards."
     elif [ "$(sorted "$replicas")" = "$(sorted "$(without "$whole" "$broker")")" ]; then
       say "$topic $partition $sources" >>"$work/short"
       say "$topic $partition $whole" >>"$work/whole"
@@ -243,19 +303,24 @@ add_broker_again() {
       stop "$topic-$partition had the replicas $whole, and somebody else has made that $replicas. See to its replication factor, take its line out of $state/rebuild, and run this again."
     fi
   done <"$work/present"
+  : >"$work/sourceless"
   if [ -s "$work/short" ]; then
     await "broker $broker has deleted its directories" has_dropped "$broker" "$work/short"
     [ -z "$of_step" ] || : >"$state/dropped"
-    describe
+    look "$work/short"
     renew_pause
+    leave_out_sourceless
     lead_from "$work/short" >"$work/said"
     [ ! -s "$work/orders" ] || cat "$work/said"
+  fi
+  if [ -s "$work/whole" ]; then
     show_lists 'replicas again' "$work/whole"
     reassign "$work/whole"
-    await "broker $broker is in the ISR" is_in_sync "$broker" "$work/short"
-  elif [ -n "$of_step" ]; then
-    await "broker $broker is in the ISR" is_in_sync "$broker" "$work/rebuilt"
   fi
+  [ ! -s "$work/sourceless" ] ||
+    stop "no correct replica of $(names "$work/sourceless") is in the ISR, so broker $broker would copy a log that may be wrong. Start the broker that is down, and run this again. Until then, only a lower min.insync.replicas lets the remaining replicas accept writes."
+  [ -z "$of_step" ] || cp "$work/rebuilt" "$work/short"
+  [ ! -s "$work/short" ] || await "broker $broker is in the ISR" has_copied "$broker" "$work/short"
   [ -z "$of_step" ] || cut -d ' ' -f 7- "$state/rebuild" >>"$state/done"
   rm -f "$state/rebuild" "$state/dropped"
   remove_throttle
@@ -312,11 +377,13 @@ rebuild_batch() {
   # Taken out and in while it is down, a broker starts on its old directory.
   list_directories "$broker" "$work/record"
   show_lists 'replicas for a moment' "$work/fewer"
+  say "Until broker $broker has caught up, these partitions have one replica fewer, and a further failure can stop their writes."
   if ! "$acts"; then
     say "Once broker $broker has deleted its directories, it would be added again."
     note "$step" <"$work/record"
     return
   fi
+  cut -d ' ' -f 1,2,5 "$work/record" | remember replicas 2
   remember_repair
   throttle_replicas "$broker" "$work/record"
   throttle_broker "$broker"
@@ -330,7 +397,7 @@ rebuild_batch() {
   fi
   add_broker_again
   read -r topic partition _ <"$work/batch"
-  is_done "$step $topic $partition $broker" || stop "broker $broker was a replica again too early. Run this again."
+  is_done "$step $topic $partition $broker" || stop "broker $broker has not left all replica lists, so it is not rebuilt yet. Run this again when all replicas are in the ISR."
 }
 
 # A broker that is in the ISR or the ELR can be elected with its empty log (KIP-966).

@@ -5,6 +5,7 @@
 #   topics     TOPIC TOPIC_ID, for the topics in the files below
 #   repairing  TOPIC PARTITION, which must be consistent before anything is undone
 #   order      TOPIC PARTITION REPLICAS, as they were before the leadership was first moved
+#   replicas   TOPIC PARTITION REPLICAS, of which the repair must leave as many
 #   paused     TOPIC, whose compaction a script has paused
 #   resources  TOPIC NAMESPACE NAME EARLIER_ANNOTATION, for each KafkaTopic that was paused
 #   throttle   topics|brokers NAME SETTING EARLIER_VALUE, for each throttle that is set
@@ -14,7 +15,7 @@
 #   rebuild    TOPIC PARTITION TOPIC_ID BROKER SOURCES REPLICAS STEP, while a broker is taken out
 #   dropped    exists once that broker has deleted its directories
 
-STATE_FILES=('done' topics repairing order paused resources throttle values journals)
+STATE_FILES=('done' topics repairing order replicas paused resources throttle values journals)
 
 is_done() { grep -qxF "$PLAN_ID $1" "$state/done"; }
 mark_done() { ! "$acts" || say "$PLAN_ID $1" >>"$state/done"; }
@@ -41,6 +42,7 @@ forget() {
 remember_repair() {
   among "$work/expected" "$work/topics" | awk '{ print $1, $2 }' | remember topics 1
   repaired_partitions | remember repairing 2
+  only "$state/repairing" "$work/partitions" | awk '$7 == "false" { print $1, $2, $4 }' | remember replicas 2
 }
 
 state_root() { say "${XDG_STATE_HOME:-${HOME:-.}/.local/state}/logdiff"; }
@@ -118,6 +120,9 @@ open_state() {
   fi
   keep cluster say "$cluster"
   [ ! -s "$state/rebuild" ] || awk '{ print $1, $3 }' "$state/rebuild" >>"$work/expected"
+  # The scripts of earlier releases note the replicas only in these two files.
+  remember replicas 2 <"$state/order"
+  [ ! -s "$state/rebuild" ] || cut -d ' ' -f 1,2,6 "$state/rebuild" | remember replicas 2
   cp "$state/topics" "$work/also"
 }
 
@@ -126,7 +131,7 @@ forget_recreated_topics() {
   local name
   awk 'FILENAME == ARGV[1] { id[$1] = $2; next } $1 in id && id[$1] != $2' \
     "$work/topics" "$state/topics" >"$work/recreated"
-  for name in repairing order paused topics; do forget "$name" "$work/recreated"; done
+  for name in repairing order replicas paused topics; do forget "$name" "$work/recreated"; done
 }
 
 # Whether some round has left a change in a topic that this client can see.
@@ -141,8 +146,9 @@ for_each_journal() {
 show_changes() {
   for_each_journal show_interrupted_write
   if [ -s "$state/rebuild" ]; then
-    say "A rebuild is not finished: $(names "$state/rebuild") can have a replica too few. Run this script again."
+    say "A rebuild is not finished: $(names "$state/rebuild") can have a replica too few. Run this script again, with the address of a running broker."
   fi
+  failing_writes
   [ ! -s "$state/throttle" ] || say 'The replication throttle is still set.'
   [ ! -s "$state/paused" ] ||
     say "Compaction is still paused, and the logs grow: $(topic_names "$state/paused")."

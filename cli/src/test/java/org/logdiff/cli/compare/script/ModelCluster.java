@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.writer.KeyWriter;
 import org.logdiff.cli.writer.ModelLeaders;
 
@@ -77,6 +79,9 @@ final class ModelCluster {
     Set<Integer> isr = new TreeSet<>(replicas);
     int leader = 2;
     String id;
+
+    /** The leader at each time that a replica was added. */
+    final List<Integer> copiedLeaders = new ArrayList<>();
 
     Topic(String name) {
       id = "id-of-" + name;
@@ -229,17 +234,52 @@ final class ModelCluster {
         }
       }
     }
-    List<String> lists = new ArrayList<>();
+    Map<TopicPartition, List<Integer>> lists = new LinkedHashMap<>();
     for (JsonNode each : partitionsIn(after(words, "--reassignment-json-file"))) {
-      Topic topic = topics.get(each.get("topic").asText());
       List<Integer> replicas = new ArrayList<>();
       each.get("replicas").forEach(id -> replicas.add(id.asInt()));
-      replicas.stream().filter(id -> !topic.replicas.contains(id)).forEach(topic.isr::add);
-      topic.isr.retainAll(replicas);
-      topic.replicas = replicas;
-      lists.add(list(replicas));
+      lists.put(new TopicPartition(each.get("topic").asText(), 0), replicas);
     }
-    return change("reassign " + String.join(" ", lists));
+    return assign(lists);
+  }
+
+  private Answer assign(Map<TopicPartition, List<Integer>> lists) {
+    lists.forEach(
+        (partition, replicas) -> {
+          Topic topic = topics.get(partition.topic());
+          for (int id : replicas) {
+            if (!topic.replicas.contains(id)) {
+              topic.copiedLeaders.add(topic.leader);
+              if (!stopped.contains(id)) {
+                topic.isr.add(id);
+              }
+            }
+          }
+          topic.isr.retainAll(replicas);
+          topic.replicas = replicas;
+        });
+    return change(
+        lists.values().stream()
+            .map(ModelCluster::list)
+            .collect(Collectors.joining(" ", "reassign ", "")));
+  }
+
+  void kill(int broker) {
+    stopped.add(broker);
+    for (Topic topic : topics.values()) {
+      topic.isr.remove(broker);
+      if (topic.leader == broker) {
+        topic.leader =
+            topic.replicas.stream().filter(topic.isr::contains).findFirst().orElseThrow();
+      }
+    }
+  }
+
+  void start(int broker) {
+    stopped.remove(broker);
+    topics.values().stream()
+        .filter(topic -> topic.replicas.contains(broker))
+        .forEach(topic -> topic.isr.add(broker));
   }
 
   private Answer elect(List<String> words) throws IOException {
@@ -248,6 +288,9 @@ final class ModelCluster {
     }
     for (JsonNode each : partitionsIn(after(words, "--path-to-json-file"))) {
       Topic topic = topics.get(each.get("topic").asText());
+      if (stopped.contains(topic.replicas.get(0))) {
+        return Answer.failed("PreferredLeaderNotAvailableException");
+      }
       topic.leader = topic.replicas.get(0);
     }
     return change("elect");
@@ -271,6 +314,7 @@ final class ModelCluster {
     if (arguments.isEmpty()) {
       return Answer.of("The writer is ready.\n");
     }
+    leaders.controller = this::assign;
     leaders.mayWrite = topic -> !denied.contains("Write " + topic);
     int before = leaders.sent.size();
     ByteArrayOutputStream out = new ByteArrayOutputStream();

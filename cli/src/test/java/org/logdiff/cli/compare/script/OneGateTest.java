@@ -37,12 +37,13 @@ class OneGateTest {
   @CsvSource(
       delimiter = '#',
       value = {
-        "--reassignment-json-file # reassign",
-        "\\breassign [\"$] # add_broker_again rebuild_batch reorder",
+        "(?m)^(?! *say ).*--reassignment-json-file # reassign",
+        "\\breassign [\"$] # add_broker_again reassign_with_stopped_broker rebuild_batch reorder",
+        "\\breassign_with_stopped_broker\\b # reassign",
         "\\brebuild_batch\\b # rebuild_by_reassignment",
         "\\bhave_directories_moved\\b # rebuild_on_disk",
         "\\bstart_writer (?!\\S+ may-write) # run_writer",
-        "\\brun_writer (?!may-write|dry-run|gaps|new-values|confirm) # resume_writer write_rows",
+        "\\brun_writer (?!may-write|dry-run|gaps|new-values|confirm) # reassign_with_stopped_broker resume_writer write_rows",
         "\\bwrite_rows\\b # write_decided write_tombstones",
         "\\bwrite_rows \"\\$work/decided\" # write_decided",
         "\\$work/released # pass_gate write_tombstones",

@@ -73,6 +73,15 @@ public final class Running {
     process.getOutputStream().close();
   }
 
+  /** Follows it to its end, and types nothing more. */
+  public int status() throws IOException, InterruptedException {
+    endInput();
+    while (until("") != null) {
+      // Shown and kept.
+    }
+    return process.waitFor();
+  }
+
   /** With all that it has started, and without a chance to tidy up. */
   public void kill() {
     if (process.isAlive()) {
@@ -89,11 +98,7 @@ public final class Running {
    * @throws IllegalStateException unless it ends with this status, and has said this text
    */
   public String ends(int status, String text) throws IOException, InterruptedException {
-    endInput();
-    while (until("") != null) {
-      // Shown and kept.
-    }
-    if (process.waitFor() != status || said.indexOf(text) < 0) {
+    if (status() != status || said.indexOf(text) < 0) {
       throw new IllegalStateException(
           "%s ended with %d; expected were %d and '%s'"
               .formatted(command, process.exitValue(), status, text));

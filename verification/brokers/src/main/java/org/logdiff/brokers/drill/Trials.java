@@ -24,6 +24,7 @@ import org.logdiff.brokers.trial.OversizedBatch;
 import org.logdiff.brokers.trial.PodTrial;
 import org.logdiff.brokers.trial.ProductionTrial;
 import org.logdiff.brokers.trial.RepairTrial;
+import org.logdiff.brokers.trial.SecondFailureTrial;
 import org.logdiff.brokers.trial.SecuredRepairTrial;
 import org.logdiff.brokers.trial.ShortRepairTrial;
 import org.logdiff.brokers.trial.SkippedMarkerTrial;
@@ -70,6 +71,11 @@ final class Trials {
               "",
               "repairs three partitions by the commands that --plan prints",
               ShortRepairTrial::main),
+          new Trial(
+              "second-failure",
+              "[BROKER...] [@CHANGE...]",
+              "kills each broker after each change that the script makes, and runs the script again",
+              SecondFailureTrial::main),
           new Trial(
               "gated-rebuilds",
               "",

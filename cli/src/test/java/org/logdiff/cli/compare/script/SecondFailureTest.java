@@ -1,0 +1,131 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.compare.script.StandIns.SERVER;
+
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.Reports;
+import org.logdiff.samples.Effort;
+
+/**
+ * A broker dies while the script rebuilds broker 2, with three replicas and min.insync.replicas=2.
+ */
+@Tag(Effort.SLOW)
+class SecondFailureTest {
+  private static final int CHANGES = 8;
+  private static final int TAKEN_OUT = 4;
+  @TempDir Path directory;
+  private final ModelCluster cluster = new ModelCluster();
+  private final ModelCluster.Topic foo = cluster.topic("foo");
+  private final String before = cluster.state();
+  private StandIns tools;
+
+  @BeforeEach
+  void writeScript() throws Exception {
+    tools = new StandIns(directory, cluster);
+    PartitionReport report =
+        Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+    StringWriter script = new StringWriter();
+    new PlanScript(Compared.TOOL, Compared.RUN)
+        .render(Comparison.resultOf(Reports.of(report)).plan(), script);
+    Files.writeString(tools.file("script"), script.toString());
+  }
+
+  static Stream<Arguments> failures() {
+    return IntStream.rangeClosed(1, CHANGES)
+        .boxed()
+        .flatMap(change -> Stream.of(1, 2, 3).map(broker -> Arguments.of(change, broker)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("failures")
+  void writesGoOnAndAllReplicasComeBack(int change, int broker) throws Exception {
+    cluster.events.put(change, () -> cluster.kill(broker));
+    execute().never("Unknown broker id");
+    assertEquals(2, foo.isr.size());
+
+    cluster.start(broker);
+    execute().ends(0, "is carried out");
+    assertEquals(before, cluster.state());
+    assertEquals(1, foo.copiedLeaders.size());
+    assertFalse(foo.copiedLeaders.contains(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--execute", "--restore"})
+  void aLaterRunEndsTheOutage(String option) throws Exception {
+    interruptWithoutBroker1();
+    tools
+        .run("script", "yes\n", option, SERVER)
+        .ends(1, "Writes with acks=all fail in foo-0", "Writes are accepted again");
+    assertEquals(List.of(1, 3, 2), foo.replicas);
+
+    cluster.start(1);
+    tools.run("script", "yes\n", option, SERVER).ends(0);
+    assertEquals(before, cluster.state());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--execute", "--restore"})
+  void aLowerReplicationFactorHasToBeAccepted(String option) throws Exception {
+    interruptWithoutBroker1();
+    foo.replicas = List.of(3, 2);
+    foo.isr.add(2);
+    cluster.start(1);
+
+    tools.run("script", "yes\nyes\n", option, SERVER).ends(1, "3,2 instead of 2,1,3");
+    tools.run("script", "accept\n", option, SERVER).ends(0);
+  }
+
+  @Test
+  void aReplicaThatIsNoSourceIsNotCopied() throws Exception {
+    Path script = tools.file("script");
+    Files.writeString(script, Files.readString(script).replace("foo 0 1,3 ", "foo 0 1 "));
+    cluster.events.put(TAKEN_OUT, () -> cluster.kill(1));
+    execute().ends(1, "no correct replica of foo-0 is in the ISR", "Writes with acks=all fail");
+
+    cluster.start(1);
+    cluster.events.put(TAKEN_OUT + 3, () -> cluster.kill(1));
+    execute().ends(1, "may have copied a wrong log");
+
+    cluster.start(1);
+    execute().ends(0);
+    assertEquals(List.of(1, 1), foo.copiedLeaders);
+  }
+
+  @Test
+  void aDryRunEndsWithItsRefusals() throws Exception {
+    foo.settings.put("min.insync.replicas", "3");
+    String said = tools.run("script", "", SERVER).ends(1).said();
+    assertTrue(
+        said.substring(said.indexOf("Nothing was changed")).contains("min.insync.replicas is 3"),
+        said);
+  }
+
+  private void interruptWithoutBroker1() throws Exception {
+    cluster.events.put(TAKEN_OUT, () -> cluster.kill(1));
+    cluster.refusedOnce.put("KeyWriter.* reassign", ModelCluster.Answer.failed("Timed out"));
+    execute().ends(1, "Writes with acks=all fail", "without that broker");
+  }
+
+  private StandIns.Run execute() throws Exception {
+    return tools.run("script", "", "--execute", SERVER);
+  }
+}
