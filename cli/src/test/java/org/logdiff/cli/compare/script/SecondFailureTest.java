@@ -48,10 +48,18 @@ class SecondFailureTest {
     Files.writeString(tools.file("script"), script.toString());
   }
 
+  /**
+   * Each broker dies at the worst moment. At the others they take turns, except in the nightly
+   * tier.
+   */
   static Stream<Arguments> failures() {
+    List<Integer> brokers = List.of(1, 2, 3);
     return IntStream.rangeClosed(1, CHANGES)
         .boxed()
-        .flatMap(change -> Stream.of(1, 2, 3).map(broker -> Arguments.of(change, broker)));
+        .flatMap(
+            change ->
+                (change == TAKEN_OUT ? brokers : Effort.oneIn(3, change + 1, brokers))
+                    .stream().map(broker -> Arguments.of(change, broker)));
   }
 
   @ParameterizedTest

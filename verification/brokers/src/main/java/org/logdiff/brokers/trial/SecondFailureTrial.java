@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -32,12 +34,13 @@ import org.logdiff.brokers.stage.Truth;
  * script makes. Each change has its own topic and script, which is held there, so that one kill
  * meets them all.
  *
- * <pre>SecondFailureTrial EMPTY_DIRECTORY [BROKER...] [@CHANGE...]</pre>
+ * <pre>SecondFailureTrial EMPTY_DIRECTORY [3.9.1] [BROKER...] [@CHANGE...]</pre>
  */
 public final class SecondFailureTrial {
   /** Reorder, elect, pause, take out, add, resume, reorder and elect. */
   private static final List<Integer> CHANGES = List.of(1, 2, 3, 4, 5, 6, 7, 8);
 
+  private static final int TAKEN_OUT = 4;
   private static final long WAIT_MS = 900_000;
   private static final String DELETED_KEY = "deleted";
 
@@ -52,9 +55,20 @@ public final class SecondFailureTrial {
     while [ -e "$STATE_DIR.held" ]; do sleep 1; done
     """;
 
-  private record Failure(int broker, int change) {
+  /**
+   * @param nextRun if present, the script is killed too, and is run with this option during the
+   *     outage
+   */
+  private record Failure(int broker, int change, Optional<String> nextRun) {
+    static Stream<Failure> allOf(int broker, int change) {
+      return Stream.<Optional<String>>of(
+              Optional.empty(), Optional.of("--execute"), Optional.of("--restore"))
+          .filter(run -> run.isEmpty() || change == TAKEN_OUT)
+          .map(run -> new Failure(broker, change, run));
+    }
+
     String topic() {
-      return "kill" + broker + "after" + change;
+      return "kill" + broker + "after" + change + nextRun.orElse("");
     }
 
     TopicPartition partition() {
@@ -73,7 +87,7 @@ public final class SecondFailureTrial {
     this.work = work;
     this.stage = stage;
     producer = stage.writer("application", Map.of("delivery.timeout.ms", 300_000)).producer();
-    tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
+    tools = new KafkaTools(work.resolve("bin"), KafkaRelease.current(), stage.bootstrapServers());
     tools.set("LOGDIFF", "none");
     tools.set("WAIT_SECONDS", "30");
     tools.speedUp();
@@ -93,12 +107,16 @@ public final class SecondFailureTrial {
             .map(
                 broker ->
                     chosen(CHANGES, "@", arguments).stream()
-                        .map(change -> new Failure(broker, change))
+                        .flatMap(change -> Failure.allOf(broker, change))
                         .toList())
             .toList();
-    ClusterSettings settings =
-        SecuredRepairTrial.settings(KafkaRelease.current().version())
-            .with("broker.session.timeout.ms", "18000");
+    String release =
+        Stream.of(arguments)
+            .skip(1)
+            .filter(word -> word.contains("."))
+            .findFirst()
+            .orElse(KafkaRelease.current().version());
+    ClusterSettings settings = SecuredRepairTrial.settings(release).forApplications();
     try (Cluster cluster = new Cluster(work, settings)) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
       cluster.formatAndStart();
@@ -145,6 +163,8 @@ public final class SecondFailureTrial {
               work.resolve("kafka1"),
               work.resolve("kafka2"),
               work.resolve("kafka3"),
+              "--away=2",
+              "--no-unclean-election",
               "-t",
               each.topic(),
               "--plan-script=" + work.resolve(each.topic() + ".sh"));
@@ -172,6 +192,11 @@ public final class SecondFailureTrial {
     round.forEach(this::send);
     Waiting.until("the broker is fenced", WAIT_MS, () -> !stage.control().allBrokersUp());
     for (Failure each : round) {
+      if (each.nextRun().isPresent()) {
+        scripts.get(each).kill();
+        Files.delete(work.resolve(each.topic()).resolve("lock"));
+        scripts.put(each, script(each, each.nextRun().get()));
+      }
       Files.delete(hold(each));
     }
     for (Running script : scripts.values()) {
@@ -199,7 +224,9 @@ public final class SecondFailureTrial {
           each,
           script(
               each,
-              each.change() >= 4 && (each.change() + broker) % 2 == 0 ? "--restore" : "--execute"));
+              each.change() >= TAKEN_OUT && (each.change() + broker) % 2 == 0
+                  ? "--restore"
+                  : "--execute"));
     }
     for (Failure each : round) {
       scripts.get(each).ends(0, "");
