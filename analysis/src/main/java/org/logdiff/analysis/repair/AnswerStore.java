@@ -17,7 +17,7 @@ public final class AnswerStore {
   private static final int REVERSALS = 4;
   private static final int COLUMNS = 5;
 
-  /** The ordinals are stored as bits. */
+  /** The ordinals are stored as bits. Released stores may have the bit after the last one set. */
   enum Mark {
     /** A table says that the key exists, and has chosen no value. */
     EXISTS,
@@ -34,9 +34,7 @@ public final class AnswerStore {
     ONCE_KEPT,
     /** See {@link Standing#UNCHECKED}. An answer with neither mark is doubted. */
     TABLE_IS_UNCHECKED,
-    LIST_IS_UNCHECKED,
-    /** The list has just the disputed keys of one replica. */
-    LIST_IS_LIKE_REPLICA
+    LIST_IS_UNCHECKED
   }
 
   private final int size;

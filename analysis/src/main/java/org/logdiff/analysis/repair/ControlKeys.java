@@ -94,6 +94,11 @@ public final class ControlKeys {
     return keys;
   }
 
+  /** The keys that are no controls, because they were created or deleted since the comparison. */
+  List<Bytes> changed() {
+    return unsteady.stream().map(hash -> sample.get(hash).key()).toList();
+  }
+
   /** In the order of the logs. */
   public List<Control> all() {
     return sample.entrySet().stream()

@@ -213,8 +213,7 @@ public final class Decisions {
    *
    * @param isListed empty if the list leaves that open
    */
-  void takeListed(
-      SavedKey key, Optional<Boolean> isListed, Standing standing, boolean isLikeReplica) {
+  void takeListed(SavedKey key, Optional<Boolean> isListed, Standing standing) {
     if (isListed.orElse(false)) {
       store.set(key, Mark.ONCE_KEPT, true);
     }
@@ -222,7 +221,6 @@ public final class Decisions {
     store.set(key, Mark.UNLISTED, !isListed.orElse(true));
     store.set(key, Mark.LIST_IS_CHECKED, standing == Standing.CHECKED);
     store.set(key, Mark.LIST_IS_UNCHECKED, standing == Standing.UNCHECKED);
-    store.set(key, Mark.LIST_IS_LIKE_REPLICA, isLikeReplica);
   }
 
   /** Of the answers that decide a key. They agree, so the better one counts. */

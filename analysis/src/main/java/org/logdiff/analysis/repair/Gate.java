@@ -40,6 +40,7 @@ public final class Gate {
   private boolean needsApproval;
   private boolean restsOnLogs;
   private boolean hasNews;
+  private boolean hasPassed;
   private boolean hasNewAnswers;
 
   /**
@@ -73,9 +74,9 @@ public final class Gate {
     return restsOnLogs;
   }
 
-  /** Whether the change has a decision or a write that has not passed the gate before. */
-  public boolean hasNews() {
-    return hasNews;
+  /** Whether the change has passed the gate before, with all its decisions and writes. */
+  public boolean hasPassedBefore() {
+    return hasPassed && !hasNews;
   }
 
   /**
@@ -232,12 +233,8 @@ public final class Gate {
       return Concern.DOUBTED;
     } else if (proposal.isEmpty()) {
       return Concern.NO_PROPOSAL;
-    } else if (standing == Standing.UNCHECKED) {
-      return Concern.UNCHECKED;
     }
-    return ruling.ground() == Ground.LIST && store.has(key, Mark.LIST_IS_LIKE_REPLICA)
-        ? Concern.LIST_LIKE_REPLICA
-        : null;
+    return standing == Standing.UNCHECKED ? Concern.UNCHECKED : null;
   }
 
   private void examine(KeyChange change) throws BadInput {
@@ -257,6 +254,7 @@ public final class Gate {
     if (decision == null) {
       return;
     }
+    hasPassed |= store.released(key).isPresent();
     Concern concern = change.concern().orElse(null);
     boolean mayBeDeleted = concern == Concern.MAY_BE_DELETED_SINCE;
     // The question about an application comes after the approval, and must not change the code.

@@ -39,13 +39,11 @@ public record KeyChange(
     PARTITIONS_ADDED,
     DOUBTED,
     NO_PROPOSAL,
-    UNCHECKED,
-    /** A true list is like that too whenever one replica is right. */
-    LIST_LIKE_REPLICA;
+    UNCHECKED;
 
-    /** The others are only said, because nothing speaks against the answer. */
+    /** A lack of controls is only said, because nothing speaks against the answer. */
     boolean needsApproval() {
-      return this != UNCHECKED && this != LIST_LIKE_REPLICA;
+      return this != UNCHECKED;
     }
   }
 }

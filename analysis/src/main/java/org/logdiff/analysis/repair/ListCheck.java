@@ -9,14 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.format.privacy.Shown;
 
 /** Tests a list of the keys that exist in one topic, and takes it as an answer. */
 public final class ListCheck {
   private static final int LEAST_FOREIGN_KEYS = 10;
+  private static final String IF_LIST_IS_TRUE =
+      AnswerCheck.SOURCE_IS_AHEAD
+          + " Look these keys up there. If the list is true, let the connector catch up, or fill in the table, which the script writes when it runs without this list.";
 
   /**
+   * @param listedUnchanged how many disputed keys it has that nobody has written since
    * @param listedDeletions how many keys it has whose deletion is proposed
    * @param isTooLong whether it is much longer than the topic, as a larger table would be
    * @param isLikeReplica whether it has just the disputed keys of one replica of each partition
@@ -27,6 +32,7 @@ public final class ListCheck {
       AnswerCheck controls,
       long listed,
       long absent,
+      long listedUnchanged,
       long proposedDeletions,
       long listedDeletions,
       long entries,
@@ -42,12 +48,20 @@ public final class ListCheck {
   private final BitSet listed = new BitSet();
   private final BitSet absent = new BitSet();
   private final Map<String, Set<String>> likeReplicas = new HashMap<>();
+  private final Predicate<SavedKey> isWrittenSince;
+  private long listedUnchanged;
   private boolean repeatsRewrittenKey;
   private boolean repeatsOtherKey;
   private long proposedDeletions;
   private long listedDeletions;
 
-  public ListCheck(String topic, Decisions decisions, Optional<Copies> copies) throws IOException {
+  public ListCheck(
+      String topic,
+      Decisions decisions,
+      Optional<Copies> copies,
+      Predicate<SavedKey> isWrittenSince)
+      throws IOException {
+    this.isWrittenSince = isWrittenSince;
     this.topic = topic;
     this.decisions = decisions;
     if (copies.isEmpty()) {
@@ -76,6 +90,10 @@ public final class ListCheck {
   /** A disputed key that is not added is one about which the list is unclear. */
   public void add(SavedKey key, boolean isListed) {
     (isListed ? listed : absent).set(key.number());
+    if (isWrittenSince.test(key)) {
+      return; // the export may be from before or after that record
+    }
+    listedUnchanged += isListed ? 1 : 0;
     if (decisions.proposal(key).filter(Decision::deletes).isPresent()) {
       proposedDeletions++;
       listedDeletions += isListed ? 1 : 0;
@@ -116,8 +134,7 @@ public final class ListCheck {
                     key,
                     Optional.of(listed.get(key.number()))
                         .filter(isListed -> isListed || absent.get(key.number())),
-                    check.standing(),
-                    isLikeReplica);
+                    check.standing());
               }
             });
     return new Result(
@@ -125,6 +142,7 @@ public final class ListCheck {
         check,
         listed.cardinality(),
         absent.cardinality(),
+        listedUnchanged,
         proposedDeletions,
         listedDeletions,
         entries,
@@ -139,22 +157,24 @@ public final class ListCheck {
     AnswerCheck.Side deleted = check.deleted();
     if (live.wrong() > 0) {
       throw new BadInput(
-          "%s lacks %s of %s keys that every replica of %s has, such as %s. So it may lack live keys that are disputed too. It is cut short, older than the comparison or changed by a spreadsheet. Export it again."
+          "%s lacks %s of %s keys that every replica of %s has, such as %s. So it may lack live keys that are disputed too. Perhaps it is cut short, older than the comparison or changed by a spreadsheet: then export it again. %s"
               .formatted(
                   Shown.path(file),
                   live.wrong(),
                   live.wrong() + live.right(),
                   Shown.topic(topic),
-                  live.example()));
+                  live.examples(),
+                  IF_LIST_IS_TRUE));
     } else if (deleted.wrong() > 0) {
       throw new BadInput(
-          "%s has %s of %s keys that every replica of %s has deleted, such as %s. So it may have deleted keys that are disputed too. It has soft-deleted rows, is older than the comparison, or is of another table. Export only the rows that exist today."
+          "%s has %s of %s keys that every replica of %s has deleted, such as %s. So it may have deleted keys that are disputed too. Perhaps it has soft-deleted rows, is older than the comparison, or is of another table: then export only the rows that exist today. %s"
               .formatted(
                   Shown.path(file),
                   deleted.wrong(),
                   deleted.wrong() + deleted.right(),
                   Shown.topic(topic),
-                  deleted.example()));
+                  deleted.examples(),
+                  IF_LIST_IS_TRUE));
     }
   }
 }

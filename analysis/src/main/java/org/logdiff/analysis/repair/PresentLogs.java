@@ -101,7 +101,7 @@ public final class PresentLogs {
     return compacted.contains(partition);
   }
 
-  boolean hasNewerRecord(SavedKey key) {
+  public boolean hasNewerRecord(SavedKey key) {
     return newer.get(key.number());
   }
 

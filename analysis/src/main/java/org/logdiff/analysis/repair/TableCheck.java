@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.format.privacy.Shown;
 
@@ -49,13 +49,22 @@ public final class TableCheck {
   private final Map<ControlId, String> wrong = new LinkedHashMap<>();
   private final BitSet groupsWithKeep = new BitSet();
   private final BitSet groupsWithSkippedControl = new BitSet();
+  private final Predicate<SavedKey> isWrittenSince;
+  private final boolean hasHiddenRows;
+  private long unknownControls;
   private boolean hasOldForm;
   private long rows;
   private long uncheckedRows;
   private long unmatchedRows;
   private long keptRows;
 
-  public TableCheck(Decisions decisions) {
+  /**
+   * @param hasHiddenRows whether the table has decisions that its sender may not have seen
+   */
+  public TableCheck(
+      Decisions decisions, Predicate<SavedKey> isWrittenSince, boolean hasHiddenRows) {
+    this.isWrittenSince = isWrittenSince;
+    this.hasHiddenRows = hasHiddenRows;
     this.decisions = decisions;
   }
 
@@ -93,6 +102,9 @@ public final class TableCheck {
     Standing standing = standingOf(row);
     decisions.takeRow(row.key(), row.decision(), row.namesValue(), standing);
     rows++;
+    if (isWrittenSince.test(row.key())) {
+      return;
+    }
     uncheckedRows += standing == Standing.CHECKED ? 0 : 1;
     unmatchedRows += mayBeFailedLookup(row) ? 1 : 0;
     keptRows += row.decision().deletes() ? 0 : 1;
@@ -102,7 +114,7 @@ public final class TableCheck {
   public void takeExisting(SavedKey key) {
     decisions.takeExisting(key);
     rows++;
-    keptRows++;
+    keptRows += isWrittenSince.test(key) ? 0 : 1;
   }
 
   /** A row whose key does not fit decides nothing, but the run must not go on against it. */
@@ -127,7 +139,10 @@ public final class TableCheck {
         row.accepts()
             ? !neverHadControls
             : (ofControls == Standing.UNCHECKED && groupsWithSkippedControl.get(row.group()));
-    return evadesControls || row.keyCell() == KeyCell.CHANGED || mayBeFailedLookup(row)
+    return evadesControls
+            || hasHiddenRows
+            || row.keyCell() == KeyCell.CHANGED
+            || mayBeFailedLookup(row)
         ? Standing.DOUBTED
         : ofControls;
   }
@@ -151,42 +166,69 @@ public final class TableCheck {
 
   /** The application may have deleted or created a control while the table was being filled in. */
   public void check(Path table, Optional<Copies> copies) throws IOException {
-    Map<Integer, Boolean> fates = copies.isEmpty() ? Map.of() : fatesOfWrong(copies.get());
+    Map<Integer, Fate> fates = copies.isEmpty() ? Map.of() : fatesOfWrong(copies.get());
     wrong.forEach(
         (id, key) -> {
-          of(id.group()).doubt();
-          if (copies.isEmpty() || Objects.equals(fates.get(id.keyHash()), id.isLive())) {
+          Fate fate = fates.get(id.keyHash());
+          if (copies.isEmpty() || fate == Fate.of(id.isLive())) {
             all.add(id.isLive(), !id.isLive(), key);
+          } else if (fate == null) {
+            unknownControls++;
+            of(id.group()).doubt();
+          } else {
+            of(id.group()).leaveOut(id.isLive());
           }
         });
     if (all.hasFailed()) {
       throw new BadInput(
-          all.live().wrong() > 0
-              ? "%s says delete for %s that every replica has and nobody disputes, such as %s. So its other rows cannot be trusted. Perhaps a lookup finds no match, the export is incomplete, or one column was sorted alone."
-                  .formatted(
-                      Shown.path(table), BadInput.keys(all.live().wrong()), all.live().example())
-              : "%s says keep for %s that every replica has deleted, such as %s. So its other rows cannot be trusted. Perhaps the export has soft-deleted rows or is old, or one column was sorted alone."
-                  .formatted(
-                      Shown.path(table),
-                      BadInput.keys(all.deleted().wrong()),
-                      all.deleted().example()));
+          (all.live().wrong() > 0
+                  ? "%s says delete for %s that every replica has and nobody disputes, such as %s. So its other rows cannot be trusted. Perhaps a lookup finds no match, the export is incomplete, or one column was sorted alone."
+                      .formatted(
+                          Shown.path(table),
+                          BadInput.keys(all.live().wrong()),
+                          all.live().examples())
+                  : "%s says keep for %s that every replica has deleted, such as %s. So its other rows cannot be trusted. Perhaps the export has soft-deleted rows or is old, or one column was sorted alone."
+                      .formatted(
+                          Shown.path(table),
+                          BadInput.keys(all.deleted().wrong()),
+                          all.deleted().examples()))
+              + " "
+              + AnswerCheck.SOURCE_IS_AHEAD
+              + " Only if you have made sure of that for each of these keys, leave their decisions empty.");
     }
   }
 
-  private Map<Integer, Boolean> fatesOfWrong(Copies copies) throws IOException {
+  /** What a key has been since the comparison. */
+  private enum Fate {
+    LIVE,
+    DELETED,
+    CHANGED;
+
+    static Fate of(boolean isLive) {
+      return isLive ? LIVE : DELETED;
+    }
+  }
+
+  private Map<Integer, Fate> fatesOfWrong(Copies copies) throws IOException {
     Set<Integer> hashes =
         wrong.keySet().stream().map(ControlId::keyHash).collect(Collectors.toSet());
-    Map<Integer, Boolean> fates = new HashMap<>();
+    Map<Integer, Fate> fates = new HashMap<>();
     for (String topic :
         decisions.scope().values().stream()
             .filter(each -> copies.directories().containsKey(each.name()))
             .map(ScopedPartition::topic)
             .distinct()
             .toList()) {
-      ControlKeys.of(
-              topic, decisions, copies, key -> hashes.contains(ControlId.hashOf(topic, key)), false)
-          .all()
-          .forEach(each -> fates.put(ControlId.hashOf(topic, each.key()), each.isLive()));
+      ControlKeys keys =
+          ControlKeys.of(
+              topic,
+              decisions,
+              copies,
+              key -> hashes.contains(ControlId.hashOf(topic, key)),
+              false);
+      keys.changed().forEach(key -> fates.put(ControlId.hashOf(topic, key), Fate.CHANGED));
+      keys.all()
+          .forEach(each -> fates.put(ControlId.hashOf(topic, each.key()), Fate.of(each.isLive())));
     }
     return fates;
   }
@@ -205,6 +247,7 @@ public final class TableCheck {
       long changedControls) {}
 
   public Result result() {
-    return new Result(all, rows, keptRows, uncheckedRows, unmatchedRows, hasOldForm, wrong.size());
+    return new Result(
+        all, rows, keptRows, uncheckedRows, unmatchedRows, hasOldForm, unknownControls);
   }
 }

@@ -5,16 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Decisions;
+import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.cli.output.decode.RecordDecoder;
 
@@ -27,6 +30,21 @@ public final class Answers {
    */
   public record Read(List<FilledTable.Read> tables, List<KeyList.Read> lists, List<Path> skipped) {}
 
+  /** Has a reason for each file that cannot be used. */
+  public static final class Refused extends BadInput {
+    private static final long serialVersionUID = 1L;
+    private final transient List<String> reasons;
+
+    private Refused(List<String> reasons) {
+      super(String.join(" ", reasons));
+      this.reasons = reasons;
+    }
+
+    public List<String> reasons() {
+      return reasons;
+    }
+  }
+
   /** A file, and the topic that the operator has named for it. */
   private record Given(TextFile file, Optional<String> topic, Optional<Character> tableDelimiter) {}
 
@@ -35,6 +53,8 @@ public final class Answers {
   private final Set<String> topics = new TreeSet<>();
   private final List<Given> files = new ArrayList<>();
   private final List<Path> skipped = new ArrayList<>();
+  private final Set<String> refusals = new LinkedHashSet<>();
+  private final Set<String> listedTopics = new TreeSet<>();
 
   public Answers(Decisions decisions, List<String> answers, Path scratch) throws IOException {
     this.scratch = scratch;
@@ -56,7 +76,7 @@ public final class Answers {
   }
 
   private void addDirectory(Path directory) throws IOException {
-    int earlier = files.size();
+    int earlier = files.size() + refusals.size();
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path entry : entries.sorted().toList()) {
         if (topicInName(entry).isPresent()) {
@@ -66,7 +86,7 @@ public final class Answers {
         }
       }
     }
-    if (files.size() == earlier) {
+    if (files.size() + refusals.size() == earlier) {
       throw new BadInput(
           "No file in "
               + directory
@@ -82,9 +102,13 @@ public final class Answers {
   }
 
   private void add(Path path, Optional<String> topic) throws IOException {
-    for (TextFile file :
-        Workbook.isOne(path) ? Workbook.answersIn(path, scratch) : List.of(TextFile.of(path))) {
-      files.add(new Given(file, topic, FilledTable.delimiterOf(file)));
+    try {
+      for (TextFile file :
+          Workbook.isOne(path) ? Workbook.answersIn(path, scratch) : List.of(TextFile.of(path))) {
+        files.add(new Given(file, topic, FilledTable.delimiterOf(file)));
+      }
+    } catch (BadInput e) {
+      refusals.add(e.getMessage());
     }
   }
 
@@ -95,36 +119,51 @@ public final class Answers {
         .findFirst();
   }
 
-  public Read read(FreshCopies copies, RecordDecoder decoder) throws IOException {
+  /**
+   * @param isWrittenSince whether the log has a newer record of a key than the saved file
+   * @throws Refused after all files are read, so that one run names each that has to be corrected
+   */
+  public Read read(FreshCopies copies, RecordDecoder decoder, Predicate<SavedKey> isWrittenSince)
+      throws IOException {
     Decision[] ofTables = new Decision[decisions.saved().size()];
-    Set<String> listedTopics = new TreeSet<>();
     List<FilledTable.Read> tables = new ArrayList<>();
     List<KeyList.Read> lists = new ArrayList<>();
     for (Given given : files) {
       TextFile file = given.file();
-      if (given.tableDelimiter().isPresent()) {
-        tables.add(
-            FilledTable.read(file, given.tableDelimiter().get(), decisions, ofTables, copies));
-
-        continue;
-      }
-      Set<String> inRows = ListLayout.topicsIn(file, topics);
-      for (String topic :
-          given.topic().isEmpty() && !inRows.isEmpty() ? inRows : Set.of(topicOf(given))) {
-        if (!topics.contains(topic) || decisions.saved().size() == 0) {
-          throw new BadInput(
-              "%s cannot be used, because no key of %s is to be decided. Correct the topic, or leave that list out."
-                  .formatted(file.path(), topic));
-        } else if (!listedTopics.add(topic)) {
-          throw new BadInput(
-              "There are two lists of %s. Give only the one that is true today.".formatted(topic));
+      try {
+        if (given.tableDelimiter().isPresent()) {
+          tables.add(
+              FilledTable.read(
+                  file, given.tableDelimiter().get(), decisions, ofTables, copies, isWrittenSince));
+          continue;
         }
-        List<ListLayout> layouts =
-            ListLayout.of(file, Optional.of(topic).filter(any -> !inRows.isEmpty()));
-        lists.add(new KeyList(topic, decisions, decoder).read(layouts, copies));
+        Set<String> inRows = ListLayout.topicsIn(file, topics);
+        for (String topic :
+            given.topic().isEmpty() && !inRows.isEmpty() ? inRows : Set.of(topicOf(given))) {
+          noteListOf(topic, file);
+          List<ListLayout> layouts =
+              ListLayout.of(file, Optional.of(topic).filter(any -> !inRows.isEmpty()));
+          lists.add(new KeyList(topic, decisions, decoder, isWrittenSince).read(layouts, copies));
+        }
+      } catch (BadInput e) {
+        refusals.add(e.getMessage());
       }
     }
+    if (!refusals.isEmpty()) {
+      throw new Refused(List.copyOf(refusals));
+    }
     return new Read(tables, lists, skipped);
+  }
+
+  private void noteListOf(String topic, TextFile file) throws BadInput {
+    if (!topics.contains(topic) || decisions.saved().size() == 0) {
+      throw new BadInput(
+          "%s cannot be used, because no key of %s is to be decided. Correct the topic, or leave that list out."
+              .formatted(file.path(), topic));
+    } else if (!listedTopics.add(topic)) {
+      throw new BadInput(
+          "There are two lists of %s. Give only the one that is true today.".formatted(topic));
+    }
   }
 
   private String topicOf(Given list) throws BadInput {

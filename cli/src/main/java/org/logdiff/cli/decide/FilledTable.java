@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.logdiff.analysis.repair.SavedIndex;
 import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.TableCheck;
 import org.logdiff.cli.output.csv.Cells;
+import org.logdiff.cli.output.decode.ConnectJson;
+import org.logdiff.cli.output.decode.ReadableKeys;
 
 /**
  * Reads the owners' table. A row is found by its id, and counts only if its key fits that id. Rows
@@ -31,12 +34,16 @@ public final class FilledTable {
    * @param unfit how many rows have a key that does not fit their id
    * @param unused how many are about a key that is not to be decided now
    */
-  public record Read(Path file, TableCheck.Result checked, long unfit, long unused) {}
+  public record Read(
+      Path file, TableCheck.Result checked, long unfit, long unused, long hiddenRows) {}
 
   public static final String ID = "id";
   public static final String DECISION = "decision";
   public static final String PROPOSAL = "proposal";
   public static final String KEY = "key";
+
+  /** The head of a table or a list may stand below a title. */
+  static final int MOST_LINES_TO_HEAD = 100;
 
   /** In {@link #ofThisRun}, for a key that is kept with any of its values. */
   private static final Decision ANY_VALUE = new Decision(Integer.MAX_VALUE);
@@ -59,32 +66,43 @@ public final class FilledTable {
   private final BitSet showsSavedKey = new BitSet();
   private final TableCheck check;
   private final int[] groups;
+
+  /** Earlier releases show a key with Connect's schema, and have no columns for its fields. */
+  private final long[] releasedKeyCells;
+
+  private final int[] releasedGroups;
   private final Decision[] ofThisRun;
   private List<String> head;
 
   private long unfit;
   private long unused;
 
-  private FilledTable(TextFile file, Decisions decisions, Decision[] ofThisRun) {
+  private FilledTable(
+      TextFile file,
+      Decisions decisions,
+      Decision[] ofThisRun,
+      Predicate<SavedKey> isWrittenSince) {
     this.file = file;
     this.decisions = decisions;
     this.ofThisRun = ofThisRun;
     wordsByKey = new String[decisions.saved().size()];
     lineByKey = new long[wordsByKey.length];
     groups = new int[wordsByKey.length];
-    check = new TableCheck(decisions);
+    check = new TableCheck(decisions, isWrittenSince, file.hiddenRows() > 0);
+    releasedGroups = new int[wordsByKey.length];
+    releasedKeyCells = new long[wordsByKey.length];
     exactKeyCells = new long[wordsByKey.length];
     roughKeyCells = new long[wordsByKey.length];
   }
 
   /** See {@link ControlId#group}. */
   public static int groupOf(String topic, String key) {
-    return ControlId.groupOf(topic, Cells.formOf(key).name());
+    return ControlId.groupOf(topic, Cells.formOf(key).name() + KeyFields.of(key).unusualCells());
   }
 
   /** Empty unless the file has the table's head, which may stand below a title. */
   static Optional<Character> delimiterOf(TextFile file) throws IOException {
-    for (String line : file.start().lines().limit(100).toList()) {
+    for (String line : file.start().lines().limit(MOST_LINES_TO_HEAD).toList()) {
       for (char delimiter : ",;\t|".toCharArray()) {
         if (isHead(
             Stream.of(line.split("[" + delimiter + "]", -1)).map(FilledTable::plain).toList())) {
@@ -103,9 +121,14 @@ public final class FilledTable {
    * @param ofThisRun by key, what the other tables say that were given together with this one
    */
   static Read read(
-      TextFile file, char delimiter, Decisions decisions, Decision[] ofThisRun, FreshCopies copies)
+      TextFile file,
+      char delimiter,
+      Decisions decisions,
+      Decision[] ofThisRun,
+      FreshCopies copies,
+      Predicate<SavedKey> isWrittenSince)
       throws IOException {
-    FilledTable table = new FilledTable(file, decisions, ofThisRun);
+    FilledTable table = new FilledTable(file, decisions, ofThisRun, isWrittenSince);
     try (SavedIndex ids = new SavedIndex(decisions.saved(), table::index)) {
       file.readRows(delimiter, (cells, line) -> table.take(cells, line, ids));
     }
@@ -119,6 +142,12 @@ public final class FilledTable {
   private String index(SavedKey key) {
     shownKeys.add(shown(key));
     groups[key.number()] = groupOf(key.topic(), key.readable());
+    String whole =
+        ReadableKeys.text(key.key()).filter(text -> text.startsWith("{")).orElse(key.readable());
+    String released = Cells.bare(Cells.of(whole));
+    shownKeys.add(released);
+    releasedKeyCells[key.number()] = hash(released);
+    releasedGroups[key.number()] = ControlId.groupOf(key.topic(), Cells.formOf(whole).name());
     return key.id();
   }
 
@@ -142,7 +171,7 @@ public final class FilledTable {
           "No row of %s is about a key that is to be decided now, so the table is of other partitions or of another repair. To correct a repair that is done, give its saved file with --write-keys."
               .formatted(file.path()));
     }
-    return new Read(file.path(), check.result(), unfit, unused);
+    return new Read(file.path(), check.result(), unfit, unused, file.hiddenRows());
   }
 
   private static boolean isHead(List<String> cells) {
@@ -175,6 +204,10 @@ public final class FilledTable {
       takeOther(cells, line);
       return;
     }
+    if (head.stream().noneMatch(name -> name.startsWith(KeyFields.COLUMN_PREFIX))
+        && keyCell(cells).filter(key -> hash(key) == releasedKeyCells[number]).isPresent()) {
+      groups[number] = releasedGroups[number];
+    }
     String words = cell(cells, DECISION);
     if (words.startsWith(Decision.KEEP_WORD)) {
       check.noteKeep(groups[number]);
@@ -201,9 +234,9 @@ public final class FilledTable {
         .ifPresent(
             key -> {
               exactKeyCells[number] = hash(key);
-              roughKeyCells[number] = hash(roughly(key));
+              roughKeyCells[number] = hash(roughly(ConnectJson.withoutSchema(key)));
               showsSavedKey.set(number, shownKeys.indexOf(key) >= 0);
-              converted.set(number, ListEntries.CONVERTED.matcher(key).matches());
+              converted.set(number, RoughKeys.CONVERTED.matcher(key).matches());
               if (!key.isEmpty() && Cells.hasNeedlessApostrophe(cells.get(head.indexOf(KEY)))) {
                 check.noteOldForm();
               }
@@ -235,7 +268,9 @@ public final class FilledTable {
         unused++;
       } else if (words.equals(Decision.DELETE_WORD) || words.startsWith(Decision.KEEP_WORD)) {
         check.addControl(
-            control.get(), !words.equals(Decision.DELETE_WORD), keyCell(given).orElse(id));
+            control.get(),
+            !words.equals(Decision.DELETE_WORD),
+            keyCell(given).map(ConnectJson::withoutSchema).orElse(id));
       } else {
         check.skipControl(control.get());
       }
@@ -244,7 +279,7 @@ public final class FilledTable {
 
   private boolean fits(SavedKey key) throws BadInput {
     int number = key.number();
-    if (exactKeyCells[number] == 0 || exactKeyCells[number] == hash(shown(key))) {
+    if (keyCellOf(key) != TableCheck.KeyCell.CHANGED) {
       return true;
     }
     if (showsSavedKey.get(number)) {
@@ -324,6 +359,8 @@ public final class FilledTable {
     if (cell == 0) {
       return TableCheck.KeyCell.ABSENT;
     }
-    return cell == hash(shown(key)) ? TableCheck.KeyCell.INTACT : TableCheck.KeyCell.CHANGED;
+    return cell == hash(shown(key)) || cell == releasedKeyCells[key.number()]
+        ? TableCheck.KeyCell.INTACT
+        : TableCheck.KeyCell.CHANGED;
   }
 }

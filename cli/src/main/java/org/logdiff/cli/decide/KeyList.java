@@ -3,7 +3,10 @@ package org.logdiff.cli.decide;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.ControlKeys;
 import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.ListCheck;
@@ -16,28 +19,37 @@ public final class KeyList {
   /**
    * @param unclear how many disputed keys it may have in another spelling or column
    * @param behindTheEnd how many a cut could have removed
+   * @param unreadableFields the fields of the key that it has in an unknown form in some rows
    */
-  public record Read(ListCheck.Result checked, long unclear, long behindTheEnd) {}
+  public record Read(
+      ListCheck.Result checked, long unclear, long behindTheEnd, List<String> unreadableFields) {}
 
   private final String topic;
   private final Decisions decisions;
   private final RecordDecoder decoder;
   private final List<ListEntries> columns = new ArrayList<>();
+  private final Predicate<SavedKey> isWrittenSince;
+  private Optional<FieldReading> byFields = Optional.empty();
   private long unclear;
   private long behindTheEnd;
 
-  KeyList(String topic, Decisions decisions, RecordDecoder decoder) {
+  KeyList(
+      String topic,
+      Decisions decisions,
+      RecordDecoder decoder,
+      Predicate<SavedKey> isWrittenSince) {
+    this.isWrittenSince = isWrittenSince;
     this.topic = topic;
     this.decisions = decisions;
     this.decoder = decoder;
   }
 
   Read read(List<ListLayout> layouts, FreshCopies fresh) throws IOException {
-    ListCheck check = new ListCheck(topic, decisions, fresh.ifPossible());
+    ListCheck check = new ListCheck(topic, decisions, fresh.ifPossible(), isWrittenSince);
     List<KnownKey> undisputed = check.controls(true).stream().map(this::known).toList();
     List<KnownKey> gone = check.controls(false).stream().map(this::known).toList();
-    for (ListColumn column : ListColumn.find(layouts, topic, undisputed)) {
-      columns.add(new ListEntries(column, undisputed, gone));
+    for (ListReading reading : readings(layouts, undisputed)) {
+      columns.add(new ListEntries(layouts.get(0).file(), reading, undisputed, gone));
     }
     forEachKey((key, known) -> columns.forEach(column -> column.add(known)));
     for (ListEntries column : columns) {
@@ -45,10 +57,12 @@ public final class KeyList {
     }
     ListEntries first = columns.get(0);
     for (ControlKeys.Control control : check.controls(true)) {
+      KnownKey key = known(control);
       first
-          .entryFor(known(control))
+          .entryFor(key)
           .ifPresent(
-              entry -> check.addControl(control, first.has(entry), first.repeats(entry), entry));
+              entry ->
+                  check.addControl(control, first.has(entry), first.repeats(entry), key.shown()));
     }
     for (ControlKeys.Control control : check.controls(false)) {
       KnownKey key = known(control);
@@ -57,7 +71,35 @@ public final class KeyList {
     }
     forEachKey((key, known) -> lookUp(key, known, check));
     return new Read(
-        check.take(layouts.get(0).file().path(), first.entryCount()), unclear, behindTheEnd);
+        check.take(layouts.get(0).file().path(), first.entryCount()),
+        unclear,
+        behindTheEnd,
+        byFields.map(FieldReading::unreadableFields).orElse(List.of()));
+  }
+
+  /** The names of the fields decide, unless one column has more of the undisputed keys. */
+  private List<? extends ListReading> readings(List<ListLayout> layouts, List<KnownKey> undisputed)
+      throws IOException {
+    Optional<FieldMatch> fields = FieldMatch.best(layouts, undisputed);
+    long found = fields.map(FieldMatch::found).orElse(0L);
+    List<ListColumn> better =
+        found == undisputed.size() ? List.of() : ListColumn.find(layouts, undisputed, found);
+    if (!better.isEmpty()) {
+      return better.stream().map(column -> new ColumnReading(column, undisputed)).toList();
+    } else if (found == 0) {
+      throw new BadInput(
+          "%s has none of the keys that %s certainly has, so it is empty, of another topic or in another spelling. %s"
+              .formatted(
+                  layouts.get(0).file().path(),
+                  topic,
+                  fields
+                      .flatMap(FieldMatch::obstacle)
+                      .orElse(
+                          "The list needs one key on each line, as in: "
+                              + undisputed.get(0).shown())));
+    }
+    byFields = fields.map(match -> new FieldReading(match, undisputed));
+    return byFields.stream().toList();
   }
 
   private KnownKey known(ControlKeys.Control control) {
@@ -81,8 +123,8 @@ public final class KeyList {
     switch (answers.size() == 1 ? answers.get(0) : Answer.UNCLEAR) {
       case LISTED -> check.add(key, true);
       case ABSENT -> check.add(key, false);
-      case UNCLEAR -> unclear++;
-      case BEHIND_THE_END -> behindTheEnd++;
+      case UNCLEAR -> unclear += isWrittenSince.test(key) ? 0 : 1;
+      case BEHIND_THE_END -> behindTheEnd += isWrittenSince.test(key) ? 0 : 1;
     }
   }
 }

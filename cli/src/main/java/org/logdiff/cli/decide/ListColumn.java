@@ -1,7 +1,6 @@
 package org.logdiff.cli.decide;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -26,9 +25,13 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
             .noneMatch(each -> Character.isISOControl(each) || (each > '~' && !file.isUnicode()));
   }
 
-  /** Finds the columns that have the undisputed keys, or else the one that has the most. */
-  static List<ListColumn> find(List<ListLayout> layouts, String topic, List<KnownKey> undisputed)
-      throws IOException {
+  /**
+   * Finds the columns that have the undisputed keys, or else the one that has the most.
+   *
+   * @param foundByFields no column is returned unless it has more keys than this
+   */
+  static List<ListColumn> find(
+      List<ListLayout> layouts, List<KnownKey> undisputed, long foundByFields) throws IOException {
     List<Match> matches = new ArrayList<>();
     BadInput malformed = null;
     for (ListLayout layout : layouts) {
@@ -40,14 +43,12 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
         malformed = e; // the file may have another layout
       }
     }
-    Path file = layouts.get(0).file().path();
+
     long most = matches.stream().mapToLong(Match::found).max().orElse(0);
-    if (most == 0) {
-      throw malformed != null
-          ? malformed
-          : new BadInput(
-              "%s has none of the keys that %s certainly has, so it is empty, of another topic or in another spelling. The list needs one key on each line, as in: %s"
-                  .formatted(file, topic, undisputed.get(0).shown()));
+    if (most == 0 && foundByFields == 0 && malformed != null) {
+      throw malformed;
+    } else if (most <= foundByFields) {
+      return List.of();
     }
     matches.removeIf(each -> each.found() < most);
     List<ListColumn> whole =

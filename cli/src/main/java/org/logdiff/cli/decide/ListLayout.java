@@ -78,6 +78,10 @@ record ListLayout(TextFile file, Optional<Character> delimiter, Optional<String>
         });
   }
 
+  boolean maySplit(String text) {
+    return delimiter.filter(each -> text.indexOf(each) >= 0).isPresent();
+  }
+
   void read(TextFile.Rows into) throws IOException {
     if (delimiter.isEmpty()) {
       file.readLines(into);

@@ -28,7 +28,7 @@ final class ListOrder {
   ListOrder(TextFile file) throws IOException {
     AtomicReference<String> lastLine = new AtomicReference<>("");
     file.readLines((line, number) -> lastLine.set(line.get(0)));
-    hasEnd = END.matcher(lastLine.get().strip()).matches();
+    hasEnd = isEnd(lastLine.get());
     if (!hasEnd) {
       Stream.of(
               Comparator.<String>naturalOrder(),
@@ -36,6 +36,10 @@ final class ListOrder {
               Comparator.comparing(ListOrder::padded))
           .forEach(order -> orders.addAll(List.of(order, order.reversed())));
     }
+  }
+
+  static boolean isEnd(String line) {
+    return END.matcher(line.strip()).matches();
   }
 
   private static String padded(String key) {

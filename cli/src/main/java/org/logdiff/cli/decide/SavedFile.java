@@ -20,6 +20,7 @@ import org.logdiff.analysis.repair.SavedKey.Version;
 import org.logdiff.analysis.repair.SavedKeys;
 import org.logdiff.analysis.repair.ScratchKeys;
 import org.logdiff.cli.file.ScratchFile;
+import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
 import org.logdiff.format.Bytes;
@@ -158,6 +159,8 @@ public final class SavedFile implements SavedKeys {
     if (decoded.isTextual()) {
       return decoded.textValue();
     }
-    return stored.has("text") ? stored.get("text").asText() : Escaped.of(bytes(stored).toArray());
+    return stored.has("text")
+        ? ConnectJson.withoutSchema(stored.get("text").asText())
+        : Escaped.of(bytes(stored).toArray());
   }
 }

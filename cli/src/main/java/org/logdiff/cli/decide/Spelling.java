@@ -11,11 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
 
 /** How a list may spell the keys of a topic. */
 enum Spelling {
-  /** As in the table. */
+  /** As text, or as it is decoded. */
   READABLE,
   /** JSON with any order of fields and any white space, and without Connect's schema. */
   JSON,
@@ -52,20 +53,18 @@ enum Spelling {
     return switch (this) {
       case JSON -> canonical(entry).orElse(entry);
       case HEX -> BESIDE_DIGITS.matcher(entry.toLowerCase(Locale.ROOT)).replaceAll("");
+      case NUMBER -> entry.contains(".") ? FieldType.NUMBER.read(entry).orElse(entry) : entry;
       default -> entry;
     };
   }
 
-  private static Optional<JsonNode> payload(String text) {
+  static Optional<JsonNode> payload(String text) {
     if (text.isEmpty() || "{[\"".indexOf(text.charAt(0)) < 0) {
       return Optional.empty();
     }
     try {
       JsonNode tree = MAPPER.readTree(text);
-      return Optional.of(
-          tree.size() == 2 && tree.has("schema") && tree.has("payload")
-              ? tree.get("payload")
-              : tree);
+      return Optional.of(ConnectJson.isEnvelope(tree) ? tree.get("payload") : tree);
     } catch (JsonProcessingException | NumberFormatException e) {
       return Optional.empty();
     }

@@ -25,8 +25,9 @@ import org.logdiff.cli.file.InputText;
  * InputText}, it changes no character, because the text has keys.
  *
  * @param content the file itself, or a workbook's cells as CSV
+ * @param hiddenRows how many rows with content a workbook hides
  */
-record TextFile(Path path, Path content, Charset charset) {
+record TextFile(Path path, Path content, Charset charset, long hiddenRows) {
   private static final int START_CHARS = 1 << 16;
 
   /** Takes a row's cells, and the number of its last line. */
@@ -42,7 +43,7 @@ record TextFile(Path path, Path content, Charset charset) {
     try (InputStream in = Files.newInputStream(path)) {
       start = in.readNBytes(8);
     }
-    TextFile file = new TextFile(path, path, InputText.unicodeOf(start));
+    TextFile file = new TextFile(path, path, InputText.unicodeOf(start), 0);
     if (InputText.isOfficeDocument(start) || file.start().indexOf('\0') >= 0) {
       throw new BadInput(
           path + " is not plain text. In a spreadsheet, save it as CSV in UTF-8, or as .xlsx.");
@@ -51,8 +52,12 @@ record TextFile(Path path, Path content, Charset charset) {
       strict.transferTo(Writer.nullWriter());
       return file;
     } catch (CharacterCodingException e) {
-      return new TextFile(path, path, InputText.LEGACY);
+      return new TextFile(path, path, InputText.LEGACY, 0);
     }
+  }
+
+  boolean isWorkbook() {
+    return !path.equals(content);
   }
 
   /** Otherwise the code page is a guess, and only ASCII is certain. */

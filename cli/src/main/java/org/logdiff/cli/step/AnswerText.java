@@ -42,7 +42,11 @@ record AnswerText(Consumer<String> out) {
                 ? ""
                 : " It is right about %s live and %s deleted control keys."
                     .formatted(live, deleted)));
-    if (table.uncheckedRows() > 0) {
+    if (read.hiddenRows() > 0) {
+      out.accept(
+          "  It has %s, as a filter leaves them. Are their decisions meant too? Approve the change only if they are."
+              .formatted(Phrases.count(read.hiddenRows(), "hidden row", "hidden rows")));
+    } else if (table.uncheckedRows() > 0) {
       out.accept(
           "  The answer could not be checked for %s, because %s."
               .formatted(
@@ -92,13 +96,13 @@ record AnswerText(Consumer<String> out) {
           "  It contradicts the comparison: it has %s of the %s that seem to be deleted."
               .formatted(list.listedDeletions(), keys(list.proposedDeletions())));
     }
-    if (list.listed() > 0 && deleted < AnswerCheck.LEAST_CONTROLS) {
+    if (list.listedUnchanged() > 0 && deleted < AnswerCheck.LEAST_CONTROLS) {
       out.accept("  Make sure that it has no soft-deleted rows, which could not be checked.");
     }
     if (list.repeatsLikeLog()) {
       out.accept(
           "  It seems to be read from the topic itself, and then proves nothing. Export the keys from the system that the data comes from.");
-    } else if (list.isLikeReplica()) {
+    } else if (list.isLikeReplica() && list.listedDeletions() > 0) {
       out.accept(
           "  It agrees with one replica on every key. If it was read from the topic, or from a store that the topic fills, it proves nothing.");
     }
@@ -111,6 +115,9 @@ record AnswerText(Consumer<String> out) {
       out.accept(
           "  It cannot decide %s that it may have in another spelling or column."
               .formatted(keys(read.unclear())));
+      read.unreadableFields()
+          .forEach(
+              field -> out.accept("  The key's field " + field + " cannot be read in some rows."));
     }
     if (list.isTooLong()) {
       out.accept(

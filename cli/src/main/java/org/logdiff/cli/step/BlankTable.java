@@ -29,6 +29,7 @@ import org.logdiff.analysis.repair.TableCheck;
 import org.logdiff.cli.decide.FilledTable;
 import org.logdiff.cli.decide.KnownKey;
 import org.logdiff.cli.output.csv.Cells;
+import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
@@ -48,15 +49,20 @@ final class BlankTable {
   private final Decisions decisions;
   private final Map<String, Part> parts = new TreeMap<>();
   private final BitSet keys = new BitSet();
+  private final RecordDecoder decoder;
+  private final KeyColumns fields;
   private int mostValues = 1;
   private int digest;
 
-  BlankTable(Decisions decisions) {
+  BlankTable(Decisions decisions, RecordDecoder decoder) {
+    this.decoder = decoder;
+    fields = new KeyColumns(decoder);
     this.decisions = decisions;
   }
 
   void add(SavedKey key) {
     keys.set(key.number());
+    fields.add(key);
     Part part = parts.computeIfAbsent(key.topic(), any -> new Part());
     part.rows++;
     part.rowsByGroup.merge(FilledTable.groupOf(key.topic(), key.readable()), 1, Integer::sum);
@@ -80,24 +86,24 @@ final class BlankTable {
     return Path.of("%s.table-%08x.csv".formatted(stem, digest));
   }
 
-  void addControls(Copies copies, RecordDecoder decoder) throws IOException {
+  void addControls(Copies copies) throws IOException {
     for (Map.Entry<String, Part> each : parts.entrySet()) {
       addControls(
           each.getKey(),
           each.getValue(),
-          ControlKeys.of(each.getKey(), decisions, copies, any -> true, true),
-          decoder);
+          ControlKeys.of(each.getKey(), decisions, copies, any -> true, true));
     }
   }
 
   /** A control has no proposal, or a copy of that column would pass for an answer. */
-  private static void addControls(
-      String topic, Part part, ControlKeys controls, RecordDecoder decoder) {
+  private void addControls(String topic, Part part, ControlKeys controls) {
     Map<String, Integer> taken = new HashMap<>();
     for (ControlKeys.Control control : controls.inOrderOfChoice(topic)) {
+      KnownKey known = KnownKey.of(decoder, topic, control.key(), control.headers());
       String key =
-          KnownKey.of(decoder, topic, control.key(), control.headers())
+          known
               .readable()
+              .map(ConnectJson::withoutSchema)
               .orElseGet(() -> Escaped.of(control.key().toArray()));
       int group = FilledTable.groupOf(topic, key);
       Integer rows = part.rowsByGroup.get(group);
@@ -115,23 +121,26 @@ final class BlankTable {
                             .map(Cells::of)
                             .orElseGet(() -> Cells.of(bytes)))
                 .orElse("");
-        part.controls.add(
-            List.of(
-                new ControlId(ControlId.hashOf(topic, control.key()), group, control.isLive())
-                    .text(),
-                "",
-                "",
-                Cells.of(topic),
-                Integer.toString(control.partition()),
-                Cells.of(key),
-                value,
-                Decision.KEEP_WORD));
+        List<String> cells =
+            new ArrayList<>(
+                List.of(
+                    new ControlId(ControlId.hashOf(topic, control.key()), group, control.isLive())
+                        .text(),
+                    "",
+                    "",
+                    Cells.of(topic),
+                    Integer.toString(control.partition()),
+                    Cells.of(key)));
+        cells.addAll(fields.cells(known.fields()));
+        cells.addAll(List.of(value, Decision.KEEP_WORD));
+        part.controls.add(cells);
       }
     }
   }
 
   void write(Appendable out) throws IOException {
     List<String> head = new ArrayList<>(List.of(ID, DECISION, PROPOSAL, "topic", "partition", KEY));
+    head.addAll(fields.head());
     for (int i = 1; i <= mostValues; i++) {
       head.addAll(List.of("value " + i, "decision for value " + i, "origin of value " + i));
     }
@@ -169,6 +178,7 @@ final class BlankTable {
                 Cells.of(key.topic()),
                 Integer.toString(key.partition()),
                 Cells.of(key.readable())));
+    cells.addAll(fields.cells(key));
     List<SavedKey.Version> values = key.values();
     for (int i = 0; i < values.size(); i++) {
       cells.addAll(

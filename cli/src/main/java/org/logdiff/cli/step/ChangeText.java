@@ -3,6 +3,7 @@ package org.logdiff.cli.step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ final class ChangeText {
   private final Map<Ground, Group> contradictions = new EnumMap<>(Ground.class);
   private final Map<Ground, Long> deciders = new EnumMap<>(Ground.class);
   private final Group others = new Group();
+  private final Set<String> writtenPartitions = new HashSet<>();
   private long kept;
   private long deleted;
   private long superseded;
@@ -76,6 +78,9 @@ final class ChangeText {
       alreadyWritten += change.isAlreadyWritten() ? 1 : 0;
       deciders.merge(ground, 1L, Long::sum);
       int written = change.means() == Means.WRITE && !change.isAlreadyWritten() ? 1 : 0;
+      if (written > 0) {
+        writtenPartitions.add(change.key().partitionName());
+      }
       if (decision.deletes()) {
         deleted++;
         tombstones += written;
@@ -146,16 +151,22 @@ final class ChangeText {
   }
 
   /** One sentence for all partitions that go the same way. */
-  static void showRoutes(
+  void showRoutes(
       Routes routes,
       Collection<ScopedPartition> partitions,
+      Map<String, Set<Integer>> alreadyRebuilt,
       boolean writesAll,
       Consumer<String> out) {
     Map<String, List<String>> byWay = new LinkedHashMap<>();
     for (ScopedPartition each : partitions) {
       if (routes.isDecided(each) && !routes.isAsProven(each)) {
         String way =
-            writesAll ? serving(routes.serving(each)) : words(routes.of(each).orElseThrow());
+            writesAll
+                ? serving(routes.serving(each))
+                : words(
+                    routes.of(each).orElseThrow(),
+                    alreadyRebuilt.getOrDefault(each.name(), Set.of()),
+                    writtenPartitions.contains(each.name()));
         byWay.computeIfAbsent(way, any -> new ArrayList<>()).add(each.name());
       }
     }
@@ -167,17 +178,19 @@ final class ChangeText {
         + " had every key as it is decided when the keys were saved";
   }
 
-  private static String words(Route route) {
+  private static String words(Route route, Set<Integer> alreadyRebuilt, boolean writes) {
     if (route.isBlocked()) {
       return "only a write would help, and a framework's topic is written only with --write-keys";
     }
-    return (route.rebuilt().isEmpty()
+    List<Integer> rebuilt =
+        route.rebuilt().stream().filter(id -> !alreadyRebuilt.contains(id)).toList();
+    return (rebuilt.isEmpty()
             ? "no replica is rebuilt"
-            : brokers(route.rebuilt())
-                + (route.rebuilt().size() == 1 ? " is" : " are")
+            : brokers(rebuilt)
+                + (rebuilt.size() == 1 ? " is" : " are")
                 + " rebuilt from "
                 + brokers(route.sources()))
-        + (route.writes()
+        + (writes
             ? ", and the keys that still differ are written"
             : ", and no key has to be written");
   }
@@ -193,7 +206,7 @@ final class ChangeText {
           "a newer record may be in another partition, because partitions seem to have been added";
       case NO_PROPOSAL -> "the evidence neither supports nor contradicts the answer";
       case DOUBTED -> "the answer could not be checked, and may be mistaken";
-      case LIST_LIKE_REPLICA -> "the list counts only if it was not read from the topic";
+
       case UNCHECKED -> "the answer could not be checked";
     };
   }

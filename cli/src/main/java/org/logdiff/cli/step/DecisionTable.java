@@ -54,10 +54,10 @@ public final class DecisionTable {
     }
     SavedFile file = new SavedFile(saved);
     Decisions decisions = new Decisions(file, scope, new AnswerStore(file.size(), new byte[0]));
-    BlankTable table = new BlankTable(decisions);
+    BlankTable table = new BlankTable(decisions, decoder);
     // The script's backup may prove less than these log dirs, so a proven key gets a row too.
     decisions.forEach(table::add);
-    table.addControls(new Copies(view, directories), decoder);
+    table.addControls(new Copies(view, directories));
     table.write(out);
     return table.size();
   }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,7 +31,10 @@ import org.logdiff.cli.output.text.Phrases;
 final class GateResult {
   private final Gate gate;
   private final Decisions decisions;
+  private final RecordDecoder decoder;
   private final String stem;
+  private final String resendFile;
+  private final boolean wasResendAsked;
   private final boolean writesAll;
   private final BlankTable table;
   private final ChangeText text = new ChangeText();
@@ -42,18 +46,25 @@ final class GateResult {
   /**
    * @param stem with which the paths of the files for people begin
    */
-  GateResult(Gate gate, Decisions decisions, String stem, boolean writesAll) throws IOException {
+  GateResult(Gate gate, Decisions decisions, RecordDecoder decoder, String stem, boolean writesAll)
+      throws IOException {
+    this.decoder = decoder;
+    resendFile = stem + ".resend.txt";
+    wasResendAsked = Files.exists(Path.of(resendFile));
     this.gate = gate;
     this.decisions = decisions;
     this.stem = stem;
     this.writesAll = writesAll;
-    table = new BlankTable(decisions);
+    table = new BlankTable(decisions, decoder);
     gate.forEach(this::add);
   }
 
   private void add(KeyChange change) {
     text.add(change);
-    suggestsSecondCause |= decisions.contradictsEvidence(change.key());
+    // A key that was created again contradicts nothing, unless it was sent again at our request.
+    suggestsSecondCause |=
+        (wasResendAsked || change.means() != KeyChange.Means.SUPERSEDED)
+            && decisions.contradictsEvidence(change.key());
     ScopedPartition partition = decisions.partitionOf(change.key());
     if (change.means() == KeyChange.Means.WRITE && partition.isOfFramework()) {
       writtenFrameworks.add(partition.topic());
@@ -72,7 +83,7 @@ final class GateResult {
   }
 
   /** The script's own saved file has the name of its backup, which has the control keys too. */
-  void writeTable(FreshCopies fresh, RecordDecoder decoder) throws IOException {
+  void writeTable(FreshCopies fresh) throws IOException {
     if (table.size() == 0 || Files.exists(table.path(stem))) {
       return;
     }
@@ -86,35 +97,39 @@ final class GateResult {
       copies = fresh.ifPossible();
     }
     if (copies.isPresent()) {
-      table.addControls(copies.get(), decoder);
+      table.addControls(copies.get());
     }
     OutputFile.at(table.path(stem).toString()).write(table::write, true);
   }
 
-  void show(boolean showsRoutes, Consumer<String> out) throws IOException {
+  void show(
+      boolean showsRoutes,
+      boolean hasAnswers,
+      Map<String, Set<Integer>> alreadyRebuilt,
+      Consumer<String> out)
+      throws IOException {
     text.show(out);
     if (!writtenFrameworks.isEmpty()) {
       out.accept(
           "This writes to topics of frameworks, which the plan only rebuilds: %s. Use --only to leave them out."
               .formatted(String.join(", ", writtenFrameworks)));
     }
-    if (text.hasDecisions()) {
+    if (text.hasDecisions() || text.hasContradictions() || hasAnswers) {
       if (showsRoutes) {
-        ChangeText.showRoutes(gate.routes(), decisions.scope().values(), writesAll, out);
+        text.showRoutes(gate.routes(), decisions.scope().values(), alreadyRebuilt, writesAll, out);
       }
       String file = stem + ".change-" + gate.code() + ".csv";
       // Once a change has passed, its file is the record of what consumers got before.
-      if (gate.hasNews() || !Files.exists(Path.of(file))) {
-        OutputFile.at(file).write(csv -> ChangeFile.write(gate, csv), true);
+      if (!gate.hasPassedBefore() || !Files.exists(Path.of(file))) {
+        OutputFile.at(file).write(csv -> ChangeFile.write(gate, decoder, csv), true);
       }
       out.accept("Each key of this change is in " + file);
     }
     if (hasOutdated) {
-      String file = stem + ".resend.txt";
-      OutputFile.at(file).write(this::writeOutdated, true);
+      OutputFile.at(resendFile).write(this::writeOutdated, true);
       out.accept(
           "First make sure that the keys with outdated values do exist: an export that is old, of another table or with soft-deleted rows has deleted keys too. If they do, their latest records are lost. Then have the application send the keys in %s again, and run this again. To take an old value instead, copy the cell \"decision for value 1\" into the table's column \"decision\"."
-              .formatted(file));
+              .formatted(resendFile));
     }
     if (table.size() > 0) {
       out.accept(
@@ -125,7 +140,7 @@ final class GateResult {
       out.accept(
           "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. If a row has several values, copy the decision beside the right one. Some rows test the answer, and are never written.");
       out.accept(
-          "  - For each topic, a list of all keys that exist today, with one key on each line and a last line END.");
+          "  - For each topic, a list of all keys that exist today, with one key on each line and a last line END. A key with several fields needs a named column for each. A list that was read from the topic, or from a store that the topic fills, passes the checks and proves nothing.");
       out.accept("The table of the undecided keys is " + table.path(stem));
     }
   }

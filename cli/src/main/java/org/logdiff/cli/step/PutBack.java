@@ -12,6 +12,7 @@ import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Decisions;
 import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.output.key.KeyArgument;
 
 /** Finds the saved value that the operator names: a key or its id, and perhaps {@code @OFFSET}. */
@@ -46,7 +47,12 @@ record PutBack(SavedKey key, Decision decision) {
     List<SavedKey> keys = new ArrayList<>();
     decisions.forEach(
         key -> {
-          if (List.of(key.id(), key.readable(), KeyArgument.of(key.key())).contains(name)
+          if (List.of(
+                      key.id(),
+                      key.readable(),
+                      KeyArgument.of(key.key()),
+                      ReadableKeys.text(key.key()).orElse(key.id()))
+                  .contains(name)
               && !key.values().isEmpty()) {
             keys.add(key);
           }

@@ -23,6 +23,7 @@ import org.logdiff.analysis.repair.SavedIndex;
 import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.repair.SavedKeys;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.message.InternalTopic;
 
@@ -86,6 +87,7 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
         rebuilds.stream().collect(Collectors.toMap(Rebuild::partition, Rebuild::sources));
     ChangeFile.write(
         gate,
+        RecordDecoder.NONE,
         change -> {
           SavedKey key = change.key();
           Ruling copied =

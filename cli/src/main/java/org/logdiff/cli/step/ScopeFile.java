@@ -141,6 +141,19 @@ final class ScopeFile {
     }
   }
 
+  /** By partition, the brokers that are rebuilt. Their notes begin with the number of the step. */
+  static Map<String, Set<Integer>> rebuiltBrokers(Path work) throws IOException {
+    Map<String, Set<Integer>> brokers = new HashMap<>();
+    for (String[] note : rows(work.resolve("notes"))) {
+      if (note.length >= 4 && note[0].matches("\\d\\w*")) {
+        brokers
+            .computeIfAbsent(note[1] + "-" + note[2], any -> new TreeSet<>())
+            .addAll(ids(note[3]));
+      }
+    }
+    return brokers;
+  }
+
   /** None if there is no such file. */
   static List<String[]> rows(Path file) throws IOException {
     return Files.exists(file)

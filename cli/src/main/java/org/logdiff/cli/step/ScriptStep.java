@@ -153,15 +153,28 @@ public final class ScriptStep extends ConsoleCommand {
     } catch (FreshCopies.Needed e) {
       return NEEDS_COPIES;
     } catch (Gate.MissingJournal e) {
-      say(e.getMessage());
-      say(
-          "Copy the journal from the host of that run to %s. Only if no run has ever written these keys, create that directory empty."
-              .formatted(journal));
-      return REFUSED;
+      return refuseInput(
+          List.of(
+              e.getMessage(),
+              "Copy the journal from the host of that run to %s. Only if no run has ever written these keys, create that directory empty."
+                  .formatted(journal)));
+    } catch (Answers.Refused e) {
+      return refuseInput(e.reasons());
     } catch (BadInput e) {
-      say(e.getMessage());
-      return REFUSED;
+      return refuseInput(List.of(e.getMessage()));
     } catch (IOException | UncheckedIOException e) {
+      return refuse(e.toString());
+    }
+  }
+
+  /** Also leaves the reasons in a file, from which a dry run repeats them at its end. */
+  private int refuseInput(List<String> reasons) {
+    reasons.forEach(this::say);
+    try {
+      Files.write(
+          work.resolve("refused"), reasons.stream().map(console.printable()::text).toList());
+      return REFUSED;
+    } catch (IOException e) {
       return refuse(e.toString());
     }
   }
@@ -247,24 +260,23 @@ public final class ScriptStep extends ConsoleCommand {
         decisions, Path.of(stem + ".partitions"), store.getFileName().toString());
 
     RecordDecoder decoder = schemas.decoder(console, List.of());
+    Optional<PresentLogs> logs =
+        copiesPath == null ? Optional.empty() : Optional.of(new PresentLogs(decisions, copies()));
     Answers.Read read =
         new Answers(decisions, answers, work)
-            .read(new FreshCopies(console.view(), copiesPath, !cannotFetch), decoder);
+            .read(
+                new FreshCopies(console.view(), copiesPath, !cannotFetch),
+                decoder,
+                key -> logs.isPresent() && logs.get().hasNewerRecord(key));
     Gate.Request request =
         new Gate.Request(!"needed".equals(writes), hasJournal(), isAttended, wanted(decisions));
-    Gate gate =
-        new Gate(
-            decisions,
-            copiesPath == null
-                ? Optional.empty()
-                : Optional.of(new PresentLogs(decisions, copies())),
-            request);
+    Gate gate = new Gate(decisions, logs, request);
 
     if (gate.restsOnLogs()) {
       fresh.require();
     }
-    GateResult result = new GateResult(gate, decisions, stem, request.writesAll());
-    result.writeTable(fresh, decoder);
+    GateResult result = new GateResult(gate, decisions, decoder, stem, request.writesAll());
+    result.writeTable(fresh);
     new AnswerText(this::say).show(read);
     Path shown = work.resolve("shown");
     boolean isRepeated =
@@ -272,7 +284,11 @@ public final class ScriptStep extends ConsoleCommand {
             && answers.isEmpty()
             && Files.exists(shown)
             && Files.readString(shown).equals(gate.code());
-    result.show(!isOldScript && putBack == null, isRepeated ? sentence -> {} : this::say);
+    result.show(
+        !isOldScript && putBack == null,
+        !answers.isEmpty(),
+        ScopeFile.rebuiltBrokers(work),
+        isRepeated ? sentence -> {} : this::say);
     Files.writeString(shown, gate.code());
     if (isOffer) {
       return; // a later run would write whatever the gate has released

@@ -28,6 +28,7 @@ import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.output.csv.Cells;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Row;
@@ -148,7 +149,7 @@ final class TombstoneStep {
               .formatted(saved));
     }
     text.show(out);
-    OutputFile.at(changeFile).write(csv -> ChangeFile.write(gate, csv), true);
+    OutputFile.at(changeFile).write(csv -> ChangeFile.write(gate, RecordDecoder.NONE, csv), true);
     out.accept("Each key of this change is in " + changeFile);
   }
 

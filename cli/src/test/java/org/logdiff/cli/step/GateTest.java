@@ -148,8 +148,7 @@ class GateTest {
     assertTrue(topic.needsApproval());
     assertSays(topic.answer(0, "a\n" + LIST.formatted("")), "seems to be read from the topic");
     assertTrue(topic.needsApproval());
-    assertSays(
-        topic.answer(0, LIST.formatted("a\nb")), "counts only if it was not read from the topic");
+    assertQuiet(topic.answer(0, LIST.formatted("a\nb")));
     assertFalse(topic.needsApproval());
   }
 
@@ -324,16 +323,75 @@ class GateTest {
   }
 
   @Test
-  void aControlThatWasDeletedMeanwhileIsNamedAsTheReasonForDoubt() throws IOException {
+  void aControlThatWasDeletedMeanwhileIsLeftOut() throws IOException {
     List<String> live = IntStream.rangeClosed(10, 120).mapToObj(Integer::toString).toList();
     topic.save(live, List.of("121"));
     String blank = topic.blankTable();
     topic.log.append("120", null);
     topic.fetch();
+    assertQuiet(topic.answer(0, filled(blank, live.subList(0, 110)::contains)));
+    assertFalse(topic.needsApproval());
+
+    // Without any record of the key, the log no longer shows what has become of it.
+    for (int broker = 1; broker <= 3; broker++) {
+      topic.log.remove(broker, topic.log.endOffset() - 2);
+      topic.log.remove(broker, topic.log.endOffset() - 1);
+    }
+    topic.log.append("10", "newer");
+    topic.fetch();
     assertSays(
         topic.answer(0, filled(blank, live.subList(0, 110)::contains)),
         "may have deleted or created since");
     assertTrue(topic.needsApproval());
+  }
+
+  private static void assertQuiet(String said) {
+    assertFalse(Pattern.compile("(?m)^(  \\S|For )").matcher(said).find(), said);
+  }
+
+  @Test
+  void aKeyThatWasCreatedAgainContradictsNothingAndEachKeyHasItsRow() throws IOException {
+    save();
+    topic.editSaved("\"outdated\":false", "\"outdated\":true");
+    assertSays(topic.step(0, "decide"), "A list that was read from the topic");
+    topic.log.append("one", "created again");
+    topic.fetch();
+    assertQuiet(topic.answer(0, LIST.formatted("one")));
+    assertEquals("", Files.readString(folder.resolve("second-cause")));
+
+    String said = topic.answer(0, LIST.formatted("one\ntwo"));
+    assertSays(said, "it has 1 of the 1 key");
+    assertSays(
+        SavedTopic.changeFile(said),
+        "a producer has written the key since",
+        "foo,0,two,(no value),(undecided)");
+  }
+
+  @Test
+  void oneRunNamesEachRefusalWithItsKeys() throws IOException {
+    save();
+    Path table = Files.writeString(folder.resolve("table.csv"), row("one", "maybe"));
+    Path list = Files.writeString(folder.resolve("foo.txt"), "a\nb\nc\nEND\n");
+    String said = topic.step(1, "decide", "--answer=" + table, "--answer=" + list);
+    assertSays(
+        said, "does not decide this key", "d, e and f", "ahead of the topic", "fill in the table");
+    assertEquals(said, Files.readString(folder.resolve("refused")));
+  }
+
+  @Test
+  void theSummaryOfACorrectionSaysWhatThisRunDoes() throws IOException {
+    save();
+    topic.writes = "needed";
+    Files.writeString(folder.resolve("scope"), "foo 0 11 - 1 1 1,3:1,2,3::true:LIKELY:::\n");
+    Files.writeString(folder.resolve("notes"), "route foo 0 1,3 2 decided\n4 foo 0 2\n");
+    topic.answer(0, oldTable("keep", "delete"));
+    topic.decided();
+    topic.log.append("one", VALUE);
+    topic.fetch();
+    assertSays(
+        topic.add(oldTable("delete", "delete")),
+        "1 tombstone",
+        "no replica is rebuilt, and the keys that still differ are written");
   }
 
   @Test
@@ -386,7 +444,7 @@ class GateTest {
     topic.fetch();
     assertSays(topic.answer(1, "a\nb\nEND\n"), "lacks 4 of 6 keys");
     assertSays(topic.answer(1, LIST.formatted("deleted")), "soft-deleted");
-    assertSays(topic.answer(0, LIST.formatted("")), "If it was read from the topic");
+    assertQuiet(topic.answer(0, LIST.formatted("")));
     assertFalse(topic.needsApproval());
     assertSays(
         topic.answer(0, LIST.formatted(String.join("\n", "ghijklmnopqrstuvw".split("")))),

@@ -132,6 +132,10 @@ final class SavedTopic implements AutoCloseable {
     return Files.readString(table);
   }
 
+  static String changeFile(String said) throws IOException {
+    return Files.readString(Path.of(said.replaceFirst("(?s).*this change is in ([^\n]*).*", "$1")));
+  }
+
   static void assertSays(String said, String... texts) {
     for (String text : texts) {
       assertTrue(said.contains(text), text + " is not in:\n" + said);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
+import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.format.Bytes;
@@ -67,7 +68,9 @@ public final class Cells {
   }
 
   public static String textOf(Bytes bytes) {
-    return ReadableKeys.text(bytes).orElseGet(() -> Escaped.of(bytes.toArray()));
+    return ReadableKeys.text(bytes)
+        .map(ConnectJson::withoutSchema)
+        .orElseGet(() -> Escaped.of(bytes.toArray()));
   }
 
   /** A cell without what {@link #of}, or the table of release 0.6.0, has put around its text. */

@@ -36,8 +36,10 @@ final class AvroJson {
   private final ByteArrayInputStream rest;
   private final BinaryDecoder in;
   private final JsonOutput out;
+  private final FieldForm form;
 
-  private AvroJson(ByteBuffer payload) throws IOException {
+  private AvroJson(ByteBuffer payload, FieldForm form) throws IOException {
+    this.form = form;
     rest =
         new ByteArrayInputStream(
             payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
@@ -48,10 +50,10 @@ final class AvroJson {
   /**
    * @param isApicurios whether Apicurio's serializer wrote it, which gives all bytes a length
    */
-  static String of(Schema schema, ByteBuffer payload, boolean isApicurios)
+  static String of(Schema schema, ByteBuffer payload, boolean isApicurios, FieldForm form)
       throws UndecodableException {
     try {
-      AvroJson json = new AvroJson(payload);
+      AvroJson json = new AvroJson(payload, form);
       if (schema.getType() == Schema.Type.BYTES && !isApicurios) {
         // Confluent's AbstractKafkaAvroSerializer writes these without a length.
         json.binary(schema, json.bytes(payload.remaining()));
@@ -179,7 +181,7 @@ final class AvroJson {
   }
 
   /** Null for a number that is empty or too long to print. */
-  private static String decimal(byte[] unscaled, int scale) {
+  static String decimal(byte[] unscaled, int scale) {
     return unscaled.length > 0
             && unscaled.length <= LONGEST_DECIMAL_BYTES
             && Math.abs((long) scale) <= LARGEST_SCALE
@@ -190,7 +192,7 @@ final class AvroJson {
   /** The bytes are Avro again: the unscaled value and the scale. Null if they are not. */
   private static String bigDecimal(ByteBuffer bytes) {
     try {
-      AvroJson parts = new AvroJson(bytes);
+      AvroJson parts = new AvroJson(bytes, FieldForm.PRESENT);
       String decimal = decimal(parts.bytes(parts.in.readLong()), parts.in.readInt());
       return parts.rest.available() == 0 ? decimal : null;
     } catch (IOException | UndecodableException e) {
@@ -213,6 +215,9 @@ final class AvroJson {
 
   private void number(Schema schema, long number) throws IOException, UndecodableException {
     String time = time(logicalType(schema), number);
+    if (time == null && form == FieldForm.AS_COLUMNS) {
+      time = time(ConnectJson.avroTypeOf(schema.getProp("connect.name")), number);
+    }
     if (time == null) {
       out.next().writeNumber(number);
     } else {
@@ -221,7 +226,7 @@ final class AvroJson {
   }
 
   /** In ISO 8601; null for other logical types, and for a number that is out of range. */
-  private static String time(String logicalType, long number) {
+  static String time(String logicalType, long number) {
     ChronoUnit unit =
         logicalType.endsWith("-millis")
             ? ChronoUnit.MILLIS
@@ -229,7 +234,7 @@ final class AvroJson {
     try {
       return switch (logicalType) {
         case "date" -> LocalDate.ofEpochDay(number).toString();
-        case "time-millis", "time-micros" ->
+        case "time-millis", "time-micros", "time-nanos" ->
             LocalTime.ofNanoOfDay(Math.multiplyExact(number, unit.getDuration().toNanos()))
                 .format(DateTimeFormatter.ISO_LOCAL_TIME);
         case "timestamp-millis", "timestamp-micros", "timestamp-nanos" ->

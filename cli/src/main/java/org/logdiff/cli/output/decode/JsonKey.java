@@ -54,7 +54,7 @@ final class JsonKey {
   /**
    * @param again decodes the same key once more, with Protobuf's fields in another form
    */
-  boolean matches(Decoded key, Function<ProtobufFields, Decoded> again) {
+  boolean matches(Decoded key, Function<FieldForm, Decoded> again) {
     JsonNode stored = key.json().flatMap(JsonKey::tree).orElse(null);
     if (stored == null) {
       return false;
@@ -65,18 +65,17 @@ final class JsonKey {
     if (covers(typed, stored, Format.PROTOBUF, false)) {
       // Each further field of the typed key must be one that has its default value.
       return covers(typed, stored, Format.PROTOBUF, true)
-          || tree(again, ProtobufFields.WITH_DEFAULTS)
+          || tree(again, FieldForm.WITH_DEFAULTS)
               .filter(whole -> covers(whole, typed, Format.PROTOBUF, false))
               .isPresent();
     }
     return hasFieldNumbers
-        && tree(again, ProtobufFields.NUMBERED)
+        && tree(again, FieldForm.NUMBERED)
             .filter(numbered -> covers(typed, numbered, Format.JSON, true))
             .isPresent();
   }
 
-  private static Optional<JsonNode> tree(
-      Function<ProtobufFields, Decoded> decoder, ProtobufFields fields) {
+  private static Optional<JsonNode> tree(Function<FieldForm, Decoded> decoder, FieldForm fields) {
     return decoder.apply(fields).json().flatMap(JsonKey::tree);
   }
 

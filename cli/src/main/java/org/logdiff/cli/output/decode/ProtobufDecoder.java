@@ -49,7 +49,7 @@ final class ProtobufDecoder {
    * A message whose schema is known by its id. That schema is the writer's, so a given type is only
    * used where the schema's text is incomplete or cannot be read.
    */
-  Decoded registered(StoredSchema schema, Envelope envelope, ProtobufFields fields)
+  Decoded registered(StoredSchema schema, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     ProtobufMessage message = ProtobufMessage.of(envelope);
     ProtoSchemas.Built built = texts.of(schema);
@@ -83,7 +83,7 @@ final class ProtobufDecoder {
    *
    * @param typeName empty to show the fields by their numbers
    */
-  Decoded unregistered(Optional<String> typeName, Envelope envelope, ProtobufFields fields)
+  Decoded unregistered(Optional<String> typeName, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     Optional<Descriptor> type = typeName.flatMap(given::named);
     return decoded(
@@ -93,8 +93,7 @@ final class ProtobufDecoder {
   }
 
   /** A message without a schema id. */
-  Decoded plain(String typeName, ByteBuffer payload, ProtobufFields fields)
-      throws UndecodableException {
+  Decoded plain(String typeName, ByteBuffer payload, FieldForm fields) throws UndecodableException {
     Optional<Descriptor> type = given.named(typeName);
     return decoded(ProtobufJson.of(type, payload, fields), type, "");
   }
@@ -109,7 +108,7 @@ final class ProtobufDecoder {
   }
 
   /** The message as each given type that it may have, and that knows all of its fields. */
-  Map<String, Decoded> fitting(Envelope envelope, ProtobufFields fields) {
+  Map<String, Decoded> fitting(Envelope envelope, FieldForm fields) {
     Map<String, Decoded> found = new LinkedHashMap<>();
     ProtobufMessage message;
     try {

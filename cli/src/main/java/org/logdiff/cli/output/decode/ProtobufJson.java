@@ -38,15 +38,16 @@ final class ProtobufJson {
   }
 
   /** Without a type, all fields are shown by their numbers. */
-  static Result of(Optional<Descriptor> type, ByteBuffer payload, ProtobufFields form)
+  static Result of(Optional<Descriptor> type, ByteBuffer payload, FieldForm form)
       throws UndecodableException {
     try {
       ProtobufJson json =
-          new ProtobufJson(payload.remaining(), form == ProtobufFields.WITH_DEFAULTS);
+          new ProtobufJson(
+              payload.remaining(), form == FieldForm.WITH_DEFAULTS || form == FieldForm.AS_COLUMNS);
       ByteString bytes =
           UnsafeByteOperations.unsafeWrap(
               payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
-      if (type.isPresent() && form != ProtobufFields.NUMBERED) {
+      if (type.isPresent() && form != FieldForm.NUMBERED) {
         CodedInputStream in = input(bytes);
         Message message = DynamicMessage.newBuilder(type.get()).mergeFrom(in).buildPartial();
         in.checkLastTagWas(0);
@@ -54,8 +55,7 @@ final class ProtobufJson {
       } else {
         json.group(fields(bytes));
       }
-      return new Result(
-          json.out.finish(), json.hasUnknownFields && form != ProtobufFields.NUMBERED);
+      return new Result(json.out.finish(), json.hasUnknownFields && form != FieldForm.NUMBERED);
     } catch (IOException e) {
       throw new UndecodableException(
           String.valueOf(e.getMessage()).contains("nesting")

@@ -169,11 +169,16 @@ public final class RecordDecoder {
 
   /** The same as {@link #decode}, but leaves plain JSON alone. */
   public Decoded translate(Part part, String topic, Bytes data, List<RecordHeader> headers) {
-    return translate(part, topic, data, headers, ProtobufFields.PRESENT);
+    return translate(part, topic, data, headers, FieldForm.PRESENT);
+  }
+
+  /** A key that has a schema, as JSON with the fields as a database has them. */
+  public Optional<String> keyAsColumns(String topic, Bytes key, List<RecordHeader> headers) {
+    return translate(Part.KEY, topic, key, headers, FieldForm.AS_COLUMNS).json();
   }
 
   Decoded translate(
-      Part part, String topic, Bytes data, List<RecordHeader> headers, ProtobufFields fields) {
+      Part part, String topic, Bytes data, List<RecordHeader> headers, FieldForm fields) {
     if (schemas == null || InternalTopic.of(topic).isPresent()) {
       return Decoded.NOTHING;
     }
@@ -200,8 +205,7 @@ public final class RecordDecoder {
       return data.length() > DecodingLimits.RECORD_BYTES
           ? Optional.empty()
           : Optional.of(
-              ProtobufJson.of(
-                      Optional.empty(), ByteBuffer.wrap(data.toArray()), ProtobufFields.NUMBERED)
+              ProtobufJson.of(Optional.empty(), ByteBuffer.wrap(data.toArray()), FieldForm.NUMBERED)
                   .json());
     } catch (UndecodableException e) {
       return Optional.empty();

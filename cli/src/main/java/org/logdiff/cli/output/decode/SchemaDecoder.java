@@ -31,7 +31,7 @@ final class SchemaDecoder {
    * @param topic empty if it is not known
    * @param typeName the Protobuf message type that the user has named
    */
-  record Request(Part part, String topic, Optional<String> typeName, ProtobufFields fields) {}
+  record Request(Part part, String topic, Optional<String> typeName, FieldForm fields) {}
 
   SchemaDecoder(GivenSchemas given, KnownSchemas known, Consumer<String> warnings) {
     this.given = given;
@@ -110,7 +110,7 @@ final class SchemaDecoder {
       Envelope envelope,
       List<SchemaCatalog.Entry> entries,
       Optional<String> foreign,
-      ProtobufFields fields) {
+      FieldForm fields) {
     // By text: one replica of _schemas may have lost a referenced schema that another still has.
     Map<String, List<Decoded>> byText = new LinkedHashMap<>();
     List<String> reasons = new ArrayList<>();
@@ -142,10 +142,10 @@ final class SchemaDecoder {
         : results.get(0);
   }
 
-  private Decoded with(StoredSchema schema, Envelope envelope, ProtobufFields fields)
+  private Decoded with(StoredSchema schema, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     return switch (schema.type()) {
-      case StoredSchema.AVRO -> avro(schema, envelope);
+      case StoredSchema.AVRO -> avro(schema, envelope, fields);
       case StoredSchema.PROTOBUF -> protobuf().registered(schema, envelope, fields);
       case StoredSchema.JSON -> anyJson(envelope);
       default -> throw new UndecodableException("the schema type " + schema.type() + " is unknown");
@@ -153,14 +153,15 @@ final class SchemaDecoder {
   }
 
   /** Apicurio can write Avro's JSON encoding, and says so only where it writes headers. */
-  private Decoded avro(StoredSchema schema, Envelope envelope) throws UndecodableException {
+  private Decoded avro(StoredSchema schema, Envelope envelope, FieldForm fields)
+      throws UndecodableException {
     if (envelope.isJsonText()) {
       return anyJson(envelope);
     }
     try {
       return Decoded.of(
               Decoded.Format.AVRO,
-              AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios()),
+              AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios(), fields),
               "Avro, " + envelope.id())
           .ofType(avro().recordName(schema));
     } catch (UndecodableException e) {
@@ -244,12 +245,14 @@ final class SchemaDecoder {
   }
 
   /** The record as each given Avro file and message type that it fits, by their names. */
-  private Map<String, Decoded> fitting(Envelope envelope, ProtobufFields fields) {
+  private Map<String, Decoded> fitting(Envelope envelope, FieldForm fields) {
     Map<String, Decoded> found = new LinkedHashMap<>();
     for (Map.Entry<String, StoredSchema> file :
         given.catalog().files(StoredSchema.AVRO).entrySet()) {
       try {
-        found.put(Path.of(file.getKey()).getFileName().toString(), avro(file.getValue(), envelope));
+        found.put(
+            Path.of(file.getKey()).getFileName().toString(),
+            avro(file.getValue(), envelope, fields));
       } catch (UndecodableException e) {
         // Another file may fit.
       }

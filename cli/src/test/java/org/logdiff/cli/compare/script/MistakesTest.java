@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.brokers.trial.MistakesTrial;
 import org.logdiff.cli.compare.script.StandIns.Run;
 import org.logdiff.samples.Effort;
 
@@ -89,6 +90,39 @@ class MistakesTest {
       outcomes.forEach(
           (outcome, all) ->
               System.out.println(outcome + " " + all.size() + " " + new TreeSet<>(all)));
+    }
+  }
+
+  /** The other direction: the rows change before the export and after it. */
+  @Test
+  void aTrueAnswerOverChangingDataPassesWithoutAWarning() throws Exception {
+    int first = Integer.getInteger("logdiff.seed", 0);
+    for (int seed = first; seed < first + Integer.getInteger("logdiff.truths", 2); seed++) {
+      random = new Random(new SplittableRandom(seed).nextLong());
+      try (MockIncident drawn = new MockIncident(directory)) {
+        incident = drawn;
+        IntStream.range(100, 120).forEach(key -> drawn.append("" + key, "saved", 2));
+        IntStream.range(100, 120).forEach(key -> drawn.log.skipOffset());
+        IntStream.range(120, 180)
+            .forEach(key -> drawn.produce("" + key, key < 130 ? null : "value"));
+        drawn.compare();
+        drawn.tools.run("script", "", "--execute", SERVER).ends(1, "without the answer");
+        changeRows();
+        String answer =
+            seed % 2 == 0
+                ? drawn.table(drawn.live::contains)
+                : String.join("\n", drawn.live) + "\nEND\n";
+        changeRows();
+        String said = drawn.answer(answer, "").ends(0).said();
+        assertFalse(MistakesTrial.WARNING.matcher(said).find(), "seed " + seed + ": " + said);
+        assertTrue(drawn.isRight(), said);
+      }
+    }
+  }
+
+  private void changeRows() {
+    for (int i = 0; i < 20; i++) {
+      incident.produce("" + (100 + random.nextInt(100)), random.nextInt(3) == 0 ? null : "newer");
     }
   }
 

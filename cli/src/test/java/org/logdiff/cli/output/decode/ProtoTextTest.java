@@ -25,7 +25,7 @@ class ProtoTextTest {
     return ProtobufJson.of(
             new ProtobufMessage(List.of(indexes), Optional.empty(), payload).typeIn(file),
             payload,
-            ProtobufFields.PRESENT)
+            FieldForm.PRESENT)
         .json()
         .replace('"', '\'');
   }

@@ -73,7 +73,7 @@ final class Trials {
               ShortRepairTrial::main),
           new Trial(
               "second-failure",
-              "[BROKER...] [@CHANGE...]",
+              "[3.9.1] [BROKER...] [@CHANGE...]",
               "kills each broker after each change that the script makes, and runs the script again",
               SecondFailureTrial::main),
           new Trial(
@@ -88,8 +88,8 @@ final class Trials {
               SecuredRepairTrial::main),
           new Trial(
               "mistaken-answers",
-              "[customers] [later] [raced]",
-              "gives the script an operator's ordinary mistakes, under SASL and ACLs",
+              "[changing] [customers] [later] [raced]",
+              "gives the script an operator's ordinary mistakes and true answers over changing data, under SASL and ACLs",
               MistakesTrial::main),
           new Trial(
               "applications",

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,13 +29,20 @@ import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
 
 /**
- * Gives a plan's script the mistakes of a hurried operator, on a cluster with SASL_SSL and ACLs.
+ * Gives a plan's script the mistakes of a hurried operator, and true answers, on a cluster with
+ * SASL_SSL and ACLs.
  *
- * <pre>MistakesTrial EMPTY_DIRECTORY [customers] [later] [raced]</pre>
+ * <pre>MistakesTrial EMPTY_DIRECTORY [changing] [customers] [later] [raced]</pre>
  */
 public final class MistakesTrial {
+  /** Finds what a script says about an answer that it does not simply take. */
+  public static final Pattern WARNING =
+      Pattern.compile(
+          "contradicts|could not be checked|proves nothing|cannot decide|needs an approval|undecided|would stop|For \\d+ keys?,");
+
   private static final Map<String, Integer> DELETED_KEYS =
-      Map.of("customers", 90, "later", 20, "raced", 12_000);
+      Map.of("changing", 90, "customers", 90, "later", 20, "raced", 12_000);
+  private static final int TRUE_ANSWERS = 10;
   private static final List<Long> NONE_WRONG = List.of(0L, 0L, 0L);
 
   /** The id, the cells up to the key, the key, and the decision for the first value. */
@@ -97,6 +105,7 @@ public final class MistakesTrial {
         "true.csv", row -> topics.truth(topic).containsKey(row.group(3)) ? row.group(4) : "delete");
     fill("mistaken.csv", row -> row.group(4).equals("keep") ? "" : "delete");
     switch (topic) {
+      case "changing" -> giveTrueAnswers();
       case "customers" -> {
         try (HarmJudge harm = harmJudge()) {
           giveBadAnswers();
@@ -122,6 +131,42 @@ public final class MistakesTrial {
         stage, List.of(new TopicPartition(topic, 0)), (any, key) -> topics.truth(topic).get(key));
   }
 
+  /** Rows are created, changed and deleted before each export and after it. */
+  private void giveTrueAnswers() throws Exception {
+    tools.start("bash plan.sh --execute").ends(1, "without the answer");
+    topics.write(topic, TwoCauses.liveDisputed(), "created again");
+    Random random = new Random(1);
+    int quiet = 0;
+    for (int i = 1; i <= TRUE_ANSWERS; i++) {
+      changeRows(random);
+      if (i % 2 == 0) {
+        list("answer", Stream.concat(topics.truth(topic).keySet().stream(), Stream.of("END")));
+      } else {
+        fill("answer", row -> topics.truth(topic).containsKey(row.group(3)) ? "keep" : "delete");
+      }
+      changeRows(random);
+      String said =
+          tools
+              .start("bash plan.sh --decisions answer" + (i == TRUE_ANSWERS ? " --execute" : ""))
+              .ends(0, "");
+      quiet += WARNING.matcher(said).find() ? 0 : 1;
+    }
+    expect(NONE_WRONG, topics.wrongKeys(topic), "the wrong keys after the true answers");
+    String result =
+        "%d of %d true answers pass at the first try without a warning"
+            .formatted(quiet, TRUE_ANSWERS);
+    expect(true, quiet >= TRUE_ANSWERS - 1, result);
+    pass(result);
+  }
+
+  private void changeRows(Random random) throws Exception {
+    for (List<String> keys :
+        List.of(TwoCauses.undisputed(), topics.deleted(topic), TwoCauses.keys(500, 30))) {
+      topics.write(topic, List.of(keys.get(random.nextInt(keys.size()))), "changed");
+      topics.write(topic, List.of(keys.get(random.nextInt(keys.size()))), null);
+    }
+  }
+
   private void giveBadAnswers() throws Exception {
     List<Long> before = topics.wrongKeys(topic);
     String write = "bash plan.sh --execute --write-keys customers.jsonl --decisions ";
@@ -138,10 +183,10 @@ public final class MistakesTrial {
     list(
         "soft.txt",
         Stream.concat(topics.lastRecords(topic, 2).keySet().stream(), Stream.of("END")));
-    tools.start(write + "soft.txt").ends(1, "It has soft-deleted rows");
+    tools.start(write + "soft.txt").ends(1, "it has soft-deleted rows");
     topics.write(topic, TwoCauses.undisputed().subList(1, 200), "hot");
     list("cut.txt", Stream.concat(TwoCauses.undisputed().stream().limit(50), Stream.of("END")));
-    tools.start(write + "cut.txt").ends(1, "It is cut short");
+    tools.start(write + "cut.txt").ends(1, "it is cut short");
     list(
         "comma.txt",
         topics.truth(topic).keySet().stream()
