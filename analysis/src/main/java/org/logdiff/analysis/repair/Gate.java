@@ -202,8 +202,11 @@ public final class Gate {
     }
     boolean mayBeOwn =
         present.mayBeOfWriter(key) && (request.writesAll() || store.has(key, Mark.WRITTEN));
+    // With its journal, the writer leaves no tombstone behind a producer's record.
     boolean isSentAgain =
-        decisions.of(key).ground() == Ground.OUTDATED && !present.serves(key, Decision.DELETE);
+        decisions.of(key).ground() == Ground.OUTDATED
+            && (!present.serves(key, Decision.DELETE)
+                || (request.hasJournal() && present.hasRecordOfProducer(key)));
     return !mayBeOwn || isSentAgain;
   }
 

@@ -21,6 +21,7 @@ public final class PresentLogs {
   private final BitSet newer = new BitSet();
   private final BitSet changedTwice = new BitSet();
   private final BitSet likeOurs = new BitSet();
+  private final BitSet onceForeign = new BitSet();
   private final Set<String> compacted = new HashSet<>();
 
   /** Whether all that a producer has written could be the work of a script's writer. */
@@ -90,6 +91,9 @@ public final class PresentLogs {
           key,
           !found.batch().isTransactional()
               && (digest == 0 || savedValues.indexOf(key + " " + digest) >= 0));
+      if (!likeOurs.get(key)) {
+        onceForeign.set(key);
+      }
       lastProducerIds[key] = found.batch().producerId();
       mayBeWriter.putIfAbsent(lastProducerIds[key], likeOurs.get(key));
     }
@@ -130,6 +134,11 @@ public final class PresentLogs {
   boolean mayBeOfWriter(SavedKey key) {
     long producerId = lastProducerIds[key.number()];
     return likeOurs.get(key.number()) && (producerId < 0 || mayBeWriter.get(producerId));
+  }
+
+  /** Whether any newer record of the key is certainly not the writer's. */
+  boolean hasRecordOfProducer(SavedKey key) {
+    return onceForeign.get(key.number());
   }
 
   /** Whether the key's last record has replaced another that is newer than the saved file. */

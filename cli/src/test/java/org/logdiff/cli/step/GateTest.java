@@ -365,6 +365,10 @@ class GateTest {
         SavedTopic.changeFile(said),
         "a producer has written the key since",
         "foo,0,two,(no value),(undecided)");
+
+    topic.log.append("one", null);
+    topic.fetch();
+    assertQuiet(topic.answer(0, LIST.formatted("one")));
   }
 
   @Test

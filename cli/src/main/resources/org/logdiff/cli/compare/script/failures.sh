@@ -37,8 +37,10 @@ reassign_with_stopped_broker() {
 # check_replication TOPICS: stops for a partition that has fewer replicas than before the repair. The
 # answer is not yes, which a pipe may give to every question.
 check_replication() {
-  local answer=
-  among "$1" "$state/replicas" >"$work/counted"
+  local answer='' unfinished=/dev/null
+  # A dry run leaves an interrupted rebuild as it is, but a real run would have finished it.
+  [ ! -s "$state/rebuild" ] || unfinished=$state/rebuild
+  among "$1" "$state/replicas" | except "$unfinished" - >"$work/counted"
   [ -s "$work/counted" ] || return 0
   look "$work/counted"
   awk 'split($4, ids, ",") < split($9, ids, ",") { print $1, $2, $9, $4 }' "$work/present" >"$work/reduced"
