@@ -198,7 +198,10 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
       return false;
     }
     if (outlook.reason() == Outlook.Reason.ENTRY_OLDER) {
-      return loss.event() == LifeEvent.NO_LEADER;
+      // Without the metadata log, a completed transaction and a skipped leader epoch are all there
+      // is.
+      return loss.event() == LifeEvent.NO_LEADER
+          || (loss.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA && loss.ifLogIsNewer() != null);
     }
     return loss.completedMs() != null
         && (outlook.lostOnAll().isEmpty()

@@ -44,6 +44,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.health.AbortCause;
 import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -269,6 +270,19 @@ class TransactionSurveyTest {
     assertFalse(copiedEarly.losesRecordsAtTimeout());
     assertOutlook(
         Reason.FINISHED, List.of(Note.KEEP_COMMITTED_TRANSACTION), broker.goesOn(100), broker);
+  }
+
+  @Test
+  void theSkippedMarkerOfAnIdsOnlyTransactionIsAskedAboutInAnIdlePartition() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .goesOn(1)
+            .newLeader()
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .decided(false, 0, 40)
+            .outage();
+    assertEquals(Verdict.UNDETERMINED, compare(broker).verdict());
   }
 
   @Test
