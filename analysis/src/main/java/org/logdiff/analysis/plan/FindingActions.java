@@ -300,6 +300,7 @@ final class FindingActions {
     return type == SAVE_COPIES
         || type == Note.HOLD_PRODUCER
         || type == Note.SAVE_OPEN_RECORDS
+        || type == Note.WAIT_FOR_TRANSACTION
         || type == Note.SIMULATE_ALL_STARTS
         || type == Note.AVOID_ELECTIONS
         || type == Note.CONFIRM_LOG_STARTS
