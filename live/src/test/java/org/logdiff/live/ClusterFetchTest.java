@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
@@ -94,9 +95,12 @@ class ClusterFetchTest {
   }
 
   private ComparisonReport firstRead() throws IOException {
+    return firstRead(PartitionSelection.ALL);
+  }
+
+  private ComparisonReport firstRead(PartitionSelection selection) throws IOException {
     FetchPlan plan =
-        new FetchPlan(
-            PartitionSelection.ALL, partition -> true, FetchPlan.Replicas.ALL, true, bytes -> {});
+        new FetchPlan(selection, partition -> true, FetchPlan.Replicas.ALL, true, bytes -> {});
     fetch =
         new ClusterFetch(
             EvidenceView.shared(),
@@ -182,6 +186,27 @@ class ClusterFetchTest {
     firstRead();
     assertEquals(Set.of("foo"), fetch.goneTopics().keySet());
     assertTrue(fetch.goneTopics().get("foo").contains("created again"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "compact, 1000, 2, INCONSISTENT",
+    "delete, -1, 2, INCONSISTENT",
+    "delete, 1000, 2, CONSISTENT",
+    "delete, -1, 1, CONSISTENT"
+  })
+  void aFollowerMayStartAboveItsLeaderOnlyByRetention(
+      String policy, String retentionMs, int shortNode, Verdict verdict) throws IOException {
+    write("a=1", "b=2", "c=3");
+    brokers.settings.put(
+        "foo",
+        new FetchManifest.Settings(
+            Map.of("cleanup.policy", policy),
+            Map.of("retention.ms", retentionMs, "retention.bytes", "-1")));
+    on(shortNode).logStartOffset = 2;
+
+    assertEquals(
+        verdict, confirmed(firstRead(new PartitionSelection(List.of(), List.of("foo")))).verdict());
   }
 
   @Test
