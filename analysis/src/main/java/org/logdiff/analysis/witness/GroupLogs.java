@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -35,6 +35,8 @@ import org.logdiff.format.privacy.Shown;
 @Internal
 public final class GroupLogs {
   private static final List<String> TOPICS = List.of("__consumer_offsets", "__share_group_state");
+
+  private static final int SMALL_SEGMENT_BYTES = 64 << 10;
 
   private final EvidenceView view;
   private final Map<TopicPartition, List<Copy>> copies = new TreeMap<>();
@@ -179,19 +181,23 @@ public final class GroupLogs {
   }
 
   private static long endOffset(EvidenceView view, SegmentFiles segment) throws IOException {
-    long end = segment.baseOffset();
-    Optional<ReadOnlyFile> log = segment.log().open(view);
-    if (log.isPresent()) {
-      try (ReadOnlyFile file = log.get()) {
-        SegmentCursor cursor = SegmentCursor.ofHeaders();
-        cursor.open(file, end);
-        for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
-          cursor.passAscending((bytes, at) -> true);
-          end = kind == SpanKind.BATCH ? Math.max(end, cursor.nextOffset()) : end;
-        }
-      }
+    try (ReadOnlyFile log = segment.log().open(view).orElse(null);
+        OffsetIndexLookup index = indexOf(view, segment)) {
+      return log == null
+          ? segment.baseOffset()
+          : LogEnd.of(log, segment.baseOffset(), Optional.ofNullable(index));
     }
-    return end;
+  }
+
+  /** Null unless the segment has an index that saves time. */
+  private static OffsetIndexLookup indexOf(EvidenceView view, SegmentFiles segment) {
+    try {
+      return segment.offsetIndex().isPresent() && segment.log().sizeBytes() > SMALL_SEGMENT_BYTES
+          ? OffsetIndexLookup.open(view, segment.offsetIndex().get().path())
+          : null;
+    } catch (IOException e) {
+      return null; // the segment itself shows its end too
+    }
   }
 
   private void note(String what, String why) {
