@@ -73,6 +73,20 @@ class RunningBrokersTest {
   }
 
   @Test
+  void anEarlierCopyOfOneRunningBrokerHidesNoPowerFailure() throws IOException {
+    withShortLogs().idleFor(120).copiedNow(1, 2);
+    onAll("compare").assertIs(3, FITS_BOTH);
+  }
+
+  @Test
+  void theStartOfABrokerThatRunsAgainDependsOnTheFirstStep() throws IOException {
+    cluster.shortened(2, 0).copiedNow(2).crashed(2).inSync(0).inSync(1).withIsr(2);
+    Files.createFile(cluster.broker(2).resolve(".kafka_cleanshutdown"));
+    run("start", cluster.broker(2), "--beside", cluster.broker(1), cluster.broker(3))
+        .assertIs(1, "1. Check that Kafka is down");
+  }
+
+  @Test
   void aFencingOverrulesTheAnswer() throws IOException {
     withShortLogs().idleFor(9).fenced(2).copiedNow(1);
     onAll("compare", "--brokers-were", "running").assertIs(3, LOST, "the controller has fenced it");

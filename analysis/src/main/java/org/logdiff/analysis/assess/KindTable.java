@@ -38,7 +38,10 @@ public record KindTable(
               ? Lack.COMMIT
               : finding.detail().has(Detail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
     }
-    if (finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)) {
+    if (finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)
+        && finding.kind() != FindingKind.START_SKIPS_MARKER
+        && (finding.detail().hazard() == null
+            || finding.detail().hazard().cause() != Hazard.Cause.OLDER_THAN_METADATA)) {
       return finding.detail().has(Detail.Fact.LOST_COMMITTED_END)
           ? of(finding.kind()).undetermined(Consequence.CRASH_OR_RUNNING_COPY)
           : of(finding.kind()).with(Consequence.CRASH_OR_RUNNING_COPY);

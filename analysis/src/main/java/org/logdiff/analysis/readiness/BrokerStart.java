@@ -134,7 +134,7 @@ final class BrokerStart {
     this.request = request;
     this.notes = notes;
     name = own.name();
-    running = new RunningCopy(cluster.copies().of(own.nodeId().orElse(-1)));
+    running = RunningCopy.of(own.nodeId().orElse(-1), cluster.copies());
     metadata = cluster.metadata();
     account = cluster.accounts().get(own);
     elections = new StartElections(view, own, cluster, request.config());

@@ -9,12 +9,13 @@ import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 
 /**
  * What the simulated start of a broker means if its files were, or may have been, copied while it
  * ran.
  */
-record RunningCopy(BrokerCopy copy) {
+record RunningCopy(BrokerCopy copy, boolean isAnyFenced) {
   /** The files of running brokers are copied one after the other, so their logs look short. */
   private static final Set<Hazard.Cause> OF_LOG_ENDS =
       EnumSet.of(
@@ -32,6 +33,12 @@ record RunningCopy(BrokerCopy copy) {
           Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS,
           Hazard.Cause.MARKED_FOR_DELETION);
 
+  static RunningCopy of(int nodeId, BrokerCopies copies) {
+    return new RunningCopy(
+        copies.of(nodeId),
+        !copies.nodeIds().stream().map(copies::of).allMatch(BrokerCopy::isActive));
+  }
+
   static boolean canCause(Hazard hazard) {
     return OF_LOG_ENDS.contains(hazard.cause()) || OF_OTHER_CHANGES.contains(hazard.cause());
   }
@@ -44,21 +51,39 @@ record RunningCopy(BrokerCopy copy) {
   /** Empty if the copying explains the finding. */
   Optional<Finding> judged(Finding finding) {
     Hazard hazard = finding.detail().hazard();
-    if (isOutdated() && hazard != null && canCause(hazard)) {
+    boolean isOfOlderFiles = hazard != null && canCause(hazard);
+    if (isOfOlderFiles && isOutdated() && !suggestsRestore(hazard)) {
       return Optional.empty();
     }
-    boolean needsCrash =
-        hazard == null
-            ? finding.kind() == FindingKind.START_SKIPS_MARKER
-            : OF_LOG_ENDS.contains(hazard.cause())
-                && hazard.offsets() != null
-                && hazard.offsets().first() > 0;
+    boolean isConditional =
+        (isOfOlderFiles && (isOutdated() || copy.runsAgain()))
+            || (needsCrash(finding)
+                && !copy.wasRunning()
+                && (copy.mayStillRun() || copy.runsAgain()));
     return Optional.of(
-        needsCrash && copy.mayStillRun() && !copy.wasRunning()
+        isConditional
             ? finding
                 .withSummary("if the brokers are down: " + finding.summary())
                 .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true))
             : finding);
+  }
+
+  /**
+   * A restored snapshot of a disk is a copy of a running broker too, and the metadata log has gone
+   * on since.
+   */
+  private boolean suggestsRestore(Hazard hazard) {
+    return copy.reason() == BrokerCopy.Reason.NOT_FENCED
+        && (isAnyFenced || hazard.cause() == Hazard.Cause.OLDER_THAN_METADATA);
+  }
+
+  private static boolean needsCrash(Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    return hazard == null
+        ? finding.kind() == FindingKind.START_SKIPS_MARKER
+        : OF_LOG_ENDS.contains(hazard.cause())
+            && hazard.offsets() != null
+            && hazard.offsets().first() > 0;
   }
 
   /** The files with which a running broker will start do not exist yet. */

@@ -40,7 +40,7 @@ public record BrokerCopy(
     STATED_DOWN(State.CRASHED, "--brokers-were says so"),
     NOT_FENCED(
         State.RUNNING, "the metadata log goes on after its files end, and has it as unfenced"),
-    COPIED_NEXT(State.RUNNING, "it is unfenced, and was copied shortly after a running broker"),
+    COPIED_NEXT(State.RUNNING, "it is unfenced, and was copied shortly after running brokers"),
     STATED_RUNNING(State.RUNNING, "--brokers-were says so"),
     NO_SIGN(State.UNKNOWN, "its files fit both a running and a crashed broker"),
     NO_LOG_DIR(State.UNKNOWN, "the files at the top of its log dir were not given");
@@ -118,6 +118,11 @@ public record BrokerCopy(
   /** Whether the broker is known to go on with other files than these. */
   public boolean stillRuns() {
     return wasSeenRunning() || (wasRunning() && isActive);
+  }
+
+  /** Whether the broker was started after this copy, and has not been fenced since. */
+  public boolean runsAgain() {
+    return hasStartedSince && isActive;
   }
 
   public boolean hasFileTimes() {

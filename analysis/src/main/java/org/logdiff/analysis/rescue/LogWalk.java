@@ -327,7 +327,10 @@ final class LogWalk implements Piece.Source {
           Hole.Kind.MISSING,
           last,
           last.sizeBytes(),
-          "the broker's checkpoints or producer snapshots show that the log was longer");
+          "the broker's checkpoints or producer snapshots show that the log was longer"
+              + (given.replica().copy().mayHaveRun()
+                  ? "; if the broker was running during the copy, it still has these records"
+                  : ""));
       trouble.mayHoldMarker = true;
     }
     long claimed = trouble.spans == 1 ? trouble.first.claimedEnd(dueOffset).orElse(-1) : -1;

@@ -220,11 +220,7 @@ public final class StartRenderer {
   private static Optional<String> shutdown(StartReport.StartedBroker broker, StartReport report) {
     boolean mayRun =
         broker.findings().stream().anyMatch(each -> each.detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
-            || report.notExamined().stream()
-                .anyMatch(
-                    note ->
-                        note.has(NotExamined.Cause.BROKER_RUNS)
-                            && broker.name().equals(note.replica()));
+            || isRunning(broker, report);
     return mayRun || broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
         ? Optional.empty()
         : Optional.of(
@@ -300,6 +296,7 @@ public final class StartRenderer {
                   ? ""
                   : ", but the other brokers have " + Phrases.count(others, "error", "errors"))
               + "."
+              + (isRunning(broker, report) ? " These are the files of a running broker." : "")
               + (isOpen ? causes.consequence() : "");
     }
     List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, false));
@@ -653,5 +650,12 @@ public final class StartRenderer {
     return log.use() == LoadedLog.Use.SERVED
         ? log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count()
         : 0;
+  }
+
+  private static boolean isRunning(StartReport.StartedBroker broker, StartReport report) {
+    return report.notExamined().stream()
+        .anyMatch(
+            note ->
+                note.has(NotExamined.Cause.BROKER_RUNS) && broker.name().equals(note.replica()));
   }
 }

@@ -6,6 +6,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Finding;
@@ -64,7 +65,13 @@ public record LostCommittedEnds(
         "%s lacks %s, below its checkpointed high watermark"
             .formatted(
                 replica.name(), Offsets.named(new OffsetRange(endOffset, highWatermark - 1)));
-    return torn.withSummary(
+    Finding stated =
+        replica.copy().reason() == BrokerCopy.Reason.STATED_DOWN
+            ? torn.inferredFrom(
+                List.of("the brokers were down during the copy, as --brokers-were states"))
+            : torn;
+    return stated
+        .withSummary(
             isLostOnAll
                 ? "no compared replica has the committed "
                     + Offsets.named(new OffsetRange(longestEndOffset, highWatermark - 1))

@@ -38,7 +38,11 @@ final class AbsentReplicas {
     // The brokers of a cluster that is shut down leave the ISR one by one, and miss nothing by
     // that.
     boolean isShutDown =
-        replicas.stream().allMatch(replica -> isBehind(replica) || isShutDown(replica));
+        replicas.stream().anyMatch(AbsentReplicas::isShutDown)
+            && replicas.stream()
+                .allMatch(
+                    replica ->
+                        isShutDown(replica) || (isBehind(replica) && !replica.copy().stillRuns()));
     if (outOfIsr.isEmpty() || isShutDown) {
       return replicas.stream()
           .filter(replica -> isBehind(replica) || (isShutDown(replica) && isAnyRunning()))

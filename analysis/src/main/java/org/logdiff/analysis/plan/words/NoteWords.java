@@ -33,7 +33,7 @@ record NoteWords(Subject subject) {
       case CHECK_BROKERS_ARE_DOWN ->
           note(
               "Check that Kafka is down on these brokers; if it runs, this plan ends, so stop nothing",
-              "The brokers have no clean shutdown file, and no metadata log shows them as fenced. The logs of running brokers end at different offsets only because they were copied at different moments. Compare a running cluster with --bootstrap-server. If only some brokers are down, run logdiff start on their log dirs with that option.");
+              "No given metadata log ends with these brokers fenced. The logs of running brokers end at different offsets only because they were copied at different moments. Compare a running cluster with --bootstrap-server. If only some brokers are down, run logdiff start on their log dirs with that option.");
       case ASK_CONTROLLERS ->
           note(
               "On KRaft, repeat this command with --bootstrap-controller HOST:PORT, and follow that answer",

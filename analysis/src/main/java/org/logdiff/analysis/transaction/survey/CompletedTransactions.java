@@ -29,7 +29,7 @@ public final class CompletedTransactions {
     Optional<Integer> nodeId = source.logDir().nodeId();
     return nodeId.isPresent()
         && source.logDir().copy().wasStoppedCleanly()
-        && !(source.logDir().copy().hasStartedSince() && source.logDir().copy().isActive())
+        && !source.logDir().copy().runsAgain()
         && LogWitnesses.lastLeadership(
                 LogWitnesses.historyOf(metadata, source.partition(), Optional.empty()))
             .map(PartitionEvent::leader)

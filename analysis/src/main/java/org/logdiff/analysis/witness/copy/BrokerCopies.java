@@ -188,31 +188,43 @@ public final class BrokerCopies {
     if (isStated(false)) {
       return copy.with(Reason.STATED_DOWN);
     }
-    if (copy.wasRunning()) {
-      return copy;
+    if (isStated(true)) {
+      return copy.with(Reason.STATED_RUNNING);
     }
-    if (isCopiedNext(copy)) {
-      return copy.with(Reason.COPIED_NEXT);
-    }
-    return isStated(true) ? copy.with(Reason.STATED_RUNNING) : copy;
+    return !copy.wasRunning() && isCopiedNext(nodeId, copy) ? copy.with(Reason.COPIED_NEXT) : copy;
   }
 
   private boolean isStated(boolean wereRunning) {
     return StatedBrokers.of(view).wereRunning().equals(Optional.of(wereRunning));
   }
 
-  /** No metadata log is later than the last copy, so that one goes by the copies before it. */
-  private boolean isCopiedNext(BrokerCopy copy) {
+  /**
+   * No metadata log is later than the last copies, so those go by the copies before them. After a
+   * power failure, the files of several brokers end together.
+   */
+  private boolean isCopiedNext(int nodeId, BrokerCopy copy) {
+    List<BrokerCopy> others =
+        nodeIds().stream()
+            .filter(each -> each != nodeId)
+            .map(this::byHeartbeats)
+            .filter(BrokerCopy::hasFileTimes)
+            .toList();
     return copy.hasFileTimes()
         && copy.isActive()
         && !copy.hasStartedSince()
-        && nodeIds().stream()
-            .map(this::byHeartbeats)
-            .anyMatch(
+        && others.stream()
+            .noneMatch(
                 other ->
-                    other.wasRunning()
-                        && other.untilMs() <= copy.untilMs()
-                        && copy.fromMs() < other.untilMs() + BrokerCopy.ONE_COPYING_MS);
+                    !other.wasRunning()
+                        && Math.abs(other.untilMs() - copy.untilMs()) < FileWatch.CHECKPOINT_MS)
+        && others.stream()
+                .filter(
+                    other ->
+                        other.wasRunning()
+                            && other.untilMs() <= copy.untilMs()
+                            && copy.fromMs() < other.untilMs() + BrokerCopy.ONE_COPYING_MS)
+                .count()
+            >= 2;
   }
 
   private boolean watch(int nodeId) {

@@ -27,7 +27,7 @@ public final class FileWatch {
   private static final long METADATA_MS = 3_000;
 
   /** replica.high.watermark.checkpoint.interval.ms is 5000 by default. */
-  private static final long CHECKPOINT_MS = 7_000;
+  static final long CHECKPOINT_MS = 7_000;
 
   private static final long POLL_MS = 50;
 

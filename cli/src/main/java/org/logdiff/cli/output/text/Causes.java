@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.CommonAssumptions;
+import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.report.Confidence;
@@ -435,7 +437,9 @@ public final class Causes {
     return causes.stream()
         .filter(Causes::isGrave)
         .flatMap(cause -> cause.findings().stream())
-        .filter(placed -> placed.finding().detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
+        .filter(
+            placed ->
+                KindTable.of(placed.finding()).consequence() == Consequence.CRASH_OR_RUNNING_COPY)
         .findAny()
         .map(any -> "a short log is a fault only if its broker was down during the copy");
   }

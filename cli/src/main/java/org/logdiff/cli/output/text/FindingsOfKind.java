@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Consequence;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -48,7 +49,11 @@ final class FindingsOfKind implements Cause {
    */
   FindingsOfKind(List<PlacedFinding> findings, Set<String> summaries) {
     this.summaries = summaries;
-    this.findings = findings.stream().sorted(GRAVEST_FIRST).toList();
+    this.findings =
+        findings.stream()
+            .sorted(
+                GRAVEST_FIRST.thenComparing(each -> each.finding().detail().has(Fact.SENT_AGAIN)))
+            .toList();
     first = this.findings.get(0).finding();
   }
 
@@ -65,7 +70,9 @@ final class FindingsOfKind implements Cause {
           ? Urgency.START_DESTROYS_DATA
           : Urgency.OTHER_ERROR;
     }
-    if (VerdictRule.of(List.of(first), List.of()) != Verdict.CONSISTENT || mayLackMetadata()) {
+    if (VerdictRule.of(List.of(first), List.of()) != Verdict.CONSISTENT
+        || mayLackMetadata()
+        || first.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)) {
       return Urgency.LEAVES_VERDICT_OPEN;
     }
     return first.severity() == Severity.WARNING ? Urgency.WARNING : Urgency.INFO;
