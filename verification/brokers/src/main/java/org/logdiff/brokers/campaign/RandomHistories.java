@@ -21,7 +21,8 @@ import org.logdiff.brokers.trial.LoadedLogdiff;
  */
 public final class RandomHistories {
   /** Without any of these words, all parts run. Only {@code answers} needs no brokers. */
-  private static final List<String> PARTS = List.of("play", "answers", "elections", "repairs");
+  private static final List<String> PARTS =
+      List.of("play", "answers", "elections", "repairs", "purges");
 
   /** A cluster has 130 partitions, or twice as many with {@code x2}. */
   private static final Pattern NAME = Pattern.compile("([\\d.]+)@(\\d{1,18})(?:x([1-9]))?");
@@ -47,6 +48,15 @@ public final class RandomHistories {
       MatchResult named = NAME.matcher(name).results().findFirst().orElseThrow();
       long seed = Long.parseLong(named.group(2));
       int scale = named.group(3) == null ? 1 : Integer.parseInt(named.group(3));
+      if (parts.contains("purges")) {
+        new PurgeJudge(
+                new Questions(logdiff, emptied(work.resolve(name + "-purges").resolve("purges"))),
+                tally)
+            .run(named.group(1), seed, archives);
+      }
+      if (PARTS.stream().filter(parts::contains).allMatch("purges"::equals)) {
+        continue; // that part has a history of its own
+      }
       if (parts.contains("play") && !Files.exists(directory)) {
         History.play(directory, named.group(1), seed, scale, archives);
       }

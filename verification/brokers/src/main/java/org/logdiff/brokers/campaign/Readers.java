@@ -53,8 +53,8 @@ final class Readers {
     return views;
   }
 
-  private static Map<TopicPartition, Recording.View> ofLeaders(
-      Site site, Set<TopicPartition> partitions) throws Exception {
+  static Map<TopicPartition, Recording.View> ofLeaders(Site site, Set<TopicPartition> partitions)
+      throws Exception {
     Read all = read(site, partitions, "read_uncommitted");
     Read committed = read(site, partitions, "read_committed");
     Map<TopicPartition, Recording.View> views = new HashMap<>();

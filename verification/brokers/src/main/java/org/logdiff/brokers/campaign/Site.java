@@ -51,11 +51,16 @@ final class Site implements AutoCloseable {
   private Map<TopicPartition, TopicPartitionInfo> partitions = Map.of();
 
   Site(Path directory, String version, ClassArchives archives) throws IOException {
+    this(directory, version, archives, ClusterSettings.standard());
+  }
+
+  Site(Path directory, String version, ClassArchives archives, ClusterSettings settings)
+      throws IOException {
     KafkaRelease current = KafkaRelease.current();
     cluster =
         new Cluster(
             Files.createDirectories(directory),
-            ClusterSettings.standard()
+            settings
                 .forApplications()
                 .with("broker.session.timeout.ms", Long.toString(SESSION_MS))
                 .with("broker.heartbeat.interval.ms", "1000")

@@ -48,7 +48,7 @@ final class Trials {
       List.of(
           new Trial(
               "random-histories",
-              "[play] [answers] [elections] [repairs] RELEASE@SEED...",
+              "[play] [answers] [elections] [repairs] [purges] RELEASE@SEED...",
               "draws outages for 130 partitions, and holds start, the comparison and their plans against Kafka",
               RandomHistories::main),
           new Trial(
