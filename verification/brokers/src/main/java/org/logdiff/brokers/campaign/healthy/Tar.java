@@ -75,7 +75,9 @@ enum Tar {
   }
 
   private static String of(String files) {
-    return "ssh broker 'cd \"$FROM\" && tar -cSf - " + files + "' | tar -xf - -C \"$TO\"";
+    return "ssh broker 'cd \"$FROM\" && tar -cSf - --hard-dereference "
+        + files
+        + "' | tar -xf - -C \"$TO\"";
   }
 
   private static String ofChapter(String beginning, String from, String to) throws IOException {
