@@ -84,6 +84,8 @@ class RunningBrokersTest {
     Files.createFile(cluster.broker(2).resolve(".kafka_cleanshutdown"));
     run("start", cluster.broker(2), "--beside", cluster.broker(1), cluster.broker(3))
         .assertIs(1, "1. Check that Kafka is down");
+    run("start", cluster.broker(2), "--beside", cluster.broker(1), "--brokers-were", "running")
+        .assertIs(3, "the broker was running");
   }
 
   @Test
@@ -126,6 +128,17 @@ class RunningBrokersTest {
     }
     run("check", cluster.broker(2), "-p", "foo-0")
         .assertIs(3, "started or stopped during the copy");
+  }
+
+  @Test
+  void aCopyInWhichTarHasLinkedTwoFilesIsRefused() throws IOException {
+    cluster.inSync(0).inSync(1);
+    Path starts = cluster.broker(3).resolve("log-start-offset-checkpoint");
+    Files.delete(starts);
+    Files.createLink(starts, cluster.broker(3).resolve(CHECKPOINT));
+    Printed compared = onAll("compare");
+    compared.assertIs(2, "--hard-dereference");
+    assertFalse(compared.text().contains("Rebuild"), compared.text());
   }
 
   @Test

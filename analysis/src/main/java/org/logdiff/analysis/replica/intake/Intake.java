@@ -116,7 +116,7 @@ public final class Intake {
   private List<List<Place>> brokersIn(List<Path> argument, boolean isOnlyOne) {
     List<Place> places = new ArrayList<>();
     for (Path path : argument) {
-      placesIn(path).stream().filter(this::admits).forEach(places::add);
+      placesIn(path).stream().filter(this::admits).filter(this::hasOwnFiles).forEach(places::add);
     }
     boolean isAsGiven = places.stream().map(Place::path).toList().equals(argument);
     return isAsGiven || places.isEmpty()
@@ -153,6 +153,19 @@ public final class Intake {
     } catch (IOException e) {
       failures.add(Shown.path(place.path()) + ": " + Shown.message(e));
       return false;
+    }
+  }
+
+  private boolean hasOwnFiles(Place place) {
+    try {
+      Optional<String> refusal =
+          place.kind() == Place.Kind.LOG_DIR
+              ? ReusedInodes.in(LogDirectory.listExisting(view, place.path()))
+              : Optional.empty();
+      refusal.ifPresent(failures::add);
+      return refusal.isEmpty();
+    } catch (IOException e) {
+      return true; // who reads it says so
     }
   }
 

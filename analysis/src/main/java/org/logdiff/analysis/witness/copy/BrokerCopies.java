@@ -91,13 +91,18 @@ public final class BrokerCopies {
 
   /** A broker has stopped cleanly only if each of its log dirs with data shows that. */
   public BrokerCopy of(int nodeId) {
-    return of(
-        nodeId,
-        logDirsOf(nodeId).stream()
-            .map(each -> BrokerCopy.of(each).reason())
-            .filter(each -> each != Reason.NO_LOG_DIR)
-            .min(Comparator.comparing(Reason.CLEAN_SHUTDOWN_FILE::equals))
-            .orElse(Reason.NO_LOG_DIR));
+    BrokerCopy copy =
+        of(
+            nodeId,
+            logDirsOf(nodeId).stream()
+                .map(each -> BrokerCopy.of(each).reason())
+                .filter(each -> each != Reason.NO_LOG_DIR)
+                .min(Comparator.comparing(Reason.CLEAN_SHUTDOWN_FILE::equals))
+                .orElse(Reason.NO_LOG_DIR));
+    // The metadata log shows the start that reconciles that answer with a clean shutdown file.
+    return copy.wasStoppedCleanly() && copy.runsAgain() && isStated(true)
+        ? copy.with(Reason.STATED_RUNNING)
+        : copy;
   }
 
   /**

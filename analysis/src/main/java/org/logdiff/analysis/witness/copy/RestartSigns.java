@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -39,10 +40,18 @@ final class RestartSigns {
       return false;
     }
     SegmentFiles active = segments.get(segments.size() - 1);
-    if (!isPreallocated(view, active.timeIndex()) || !isPreallocated(view, active.offsetIndex())) {
+    if (!isPreallocated(view, active.timeIndex())) {
       return false;
     }
     long stoppedMs = cleanShutdown.lastModifiedMs();
+    // A start can come between the copies of the two indexes, and it also rewrites the leader
+    // epochs.
+    DirectoryEntry epochs =
+        view.describe(source.directory().resolve(LeaderEpochCheckpoint.FILE_NAME));
+    if (!isPreallocated(view, active.offsetIndex())
+        && (epochs == null || epochs.lastModifiedMs() <= stoppedMs + SAME_TIME_MS)) {
+      return false;
+    }
     long writtenMs =
         Math.max(
             active.log().entry().lastModifiedMs(),
