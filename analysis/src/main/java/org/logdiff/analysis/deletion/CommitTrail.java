@@ -11,6 +11,9 @@ import org.logdiff.format.internal.OffsetCommitRecord;
 public final class CommitTrail {
   private static final int MOST_KEPT = 3;
 
+  /** Twice the default of auto.commit.interval.ms. */
+  private static final long PAUSE_MS = 10_000;
+
   /**
    * Two commits in a row.
    *
@@ -29,6 +32,7 @@ public final class CommitTrail {
   private final List<Step> breaks = new ArrayList<>();
   private Step widest;
   private Step slowest;
+  private long nextWidestOffsets;
   private OffsetCommitRecord last;
   private Write tombstone;
   private long lastRecordOffset = -1;
@@ -59,6 +63,9 @@ public final class CommitTrail {
         breaks.remove(0);
       }
     } else if (step.offsets() > 0) {
+      nextWidestOffsets =
+          Math.max(
+              nextWidestOffsets, widest == null ? 0 : Math.min(widest.offsets(), step.offsets()));
       widest = widest == null || step.offsets() >= widest.offsets() ? step : widest;
       slowest = slowest == null || step.pauseMs() >= slowest.pauseMs() ? step : slowest;
     }
@@ -88,6 +95,7 @@ public final class CommitTrail {
                 .filter(
                     step ->
                         step != null
+                            && (step.offsets() > nextWidestOffsets || step.pauseMs() >= PAUSE_MS)
                             && step.from().offset() < logStartOffset
                             && logStartOffset <= step.to().offset()))
         .distinct()

@@ -28,7 +28,7 @@ record ResetWords(GroupOffset offset) {
     if (isOvertaken) {
       answer.summary(
           "The group's committed offset %d for %s is below the log start offset %d, so its consumers start where auto.offset.reset says."
-              .formatted(last.offset(), partition(), offset.logStartOffset()));
+              .formatted(last.offset(), shownName(), offset.logStartOffset()));
     } else {
       explain(resets.get(0), answer.summary(sentence(resets.get(0))));
     }
@@ -47,7 +47,7 @@ record ResetWords(GroupOffset offset) {
       return "The group's committed offset %d for %s %s at %s, and its next commit was offset %d at %s."
           .formatted(
               from,
-              partition(),
+              shownName(),
               originOf(step) == Origin.DELETED_TOPIC ? "was removed" : "expired or was deleted",
               Times.readable(replacedMs(step)),
               to,
@@ -55,9 +55,9 @@ record ResetWords(GroupOffset offset) {
     }
     return to < from
         ? "The group's committed offset for %s went back from %d to %d at %s."
-            .formatted(partition(), from, to, at)
+            .formatted(shownName(), from, to, at)
         : "The group's committed offset for %s went from %d to %d at %s, and %d is below the present log start offset %d."
-            .formatted(partition(), from, to, at, from, offset.logStartOffset());
+            .formatted(shownName(), from, to, at, from, offset.logStartOffset());
   }
 
   private void explain(CommitTrail.Step step, Answer answer) {
@@ -130,7 +130,7 @@ record ResetWords(GroupOffset offset) {
     return step.tombstone().map(Write::timestampMs).orElse(step.to().commitTimestampMs());
   }
 
-  private String partition() {
+  private String shownName() {
     return Shown.partition(offset.partition());
   }
 }
