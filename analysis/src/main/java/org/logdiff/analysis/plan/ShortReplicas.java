@@ -2,6 +2,8 @@ package org.logdiff.analysis.plan;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -24,17 +26,28 @@ public record ShortReplicas(Assessment partition) {
   /** The offsets that any of them lacks. */
   public OffsetRange offsets() {
     return findings().stream()
-        .map(each -> each.candidateOffsets().get(0))
+        .flatMap(each -> each.candidateOffsets().stream().limit(1))
         .reduce(
             (a, b) -> new OffsetRange(Math.min(a.first(), b.first()), Math.max(a.last(), b.last())))
-        .orElseThrow();
+        .orElseGet(this::betweenLogStarts);
+  }
+
+  /** For a finding that a user of the library has made without offsets. */
+  private OffsetRange betweenLogStarts() {
+    LongSummaryStatistics starts =
+        partition.facts().replicas().stream().mapToLong(ShortReplicas::startOf).summaryStatistics();
+    return new OffsetRange(starts.getMin(), Math.max(starts.getMin(), starts.getMax() - 1));
+  }
+
+  private static long startOf(ReplicaSummary replica) {
+    return Objects.requireNonNullElse(replica.logStartOffset(), 0L);
   }
 
   /** A replica that has those offsets; a correct one if there is any. */
   public AssessedReplica holder() {
     long first = offsets().first();
     return partition.facts().replicas().stream()
-        .filter(each -> each.logStartOffset() <= first)
+        .filter(each -> startOf(each) <= first)
         .max(
             Comparator.comparing(
                     (ReplicaSummary each) -> partition.correctNames().contains(each.name()))

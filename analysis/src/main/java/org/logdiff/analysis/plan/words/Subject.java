@@ -241,9 +241,11 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
       return " (only if your statement is true)";
     }
     if (has(Provision.BEGINNING_IS_UNCONFIRMED)) {
-      return " (only if the missing beginning"
-          + one("", " of " + partitions(Provision.BEGINNING_IS_UNCONFIRMED))
-          + " is confirmed)";
+      return targets(Provision.BEGINNING_IS_UNCONFIRMED).size() == targets().size()
+          ? " (only if the missing beginning is confirmed)"
+          : " ("
+              + partitions(Provision.BEGINNING_IS_UNCONFIRMED)
+              + " only if the missing beginning is confirmed)";
     }
     return assumedRetentions().isEmpty()
         ? ""

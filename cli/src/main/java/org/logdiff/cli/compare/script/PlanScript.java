@@ -30,6 +30,7 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.RebuildBatches;
+import org.logdiff.analysis.plan.ShortReplicas;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
@@ -433,7 +434,8 @@ public final class PlanScript {
                               + " "
                               + ids(target.assessment().wrong())
                               + " "
-                              + target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR))
+                              + target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
+                              + shortReplicas(target))
                   : null;
           case RESTORE_PREFERRED_LEADERS ->
               canMove(action) ? call("restore_preferred_leaders", action) : null;
@@ -582,5 +584,10 @@ public final class PlanScript {
     return items.isEmpty()
         ? ScriptText.UNKNOWN
         : items.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private static String shortReplicas(Target target) {
+    List<AssessedReplica> replicas = new ShortReplicas(target.assessment()).replicas();
+    return replicas.isEmpty() ? "" : " short=" + ids(replicas);
   }
 }

@@ -123,14 +123,19 @@ reorder() {
 }
 
 # Rows: TOPIC PARTITION CANDIDATES [WRONG]. Candidates in the ISR come first, and the leader stays if
-# it may. Wrong replicas come last, so that a failover takes another.
+# it may. Wrong replicas come last, so that a failover takes another. A row can end in short=BROKERS:
+# their election would delete records, so they go last even if the leader is right.
 lead_from() {
-  local topic partition leader replicas isr is_moving candidates wrong broker first rest last
+  local topic partition leader replicas isr is_moving candidates wrong more broker first rest last
   : >"$work/earlier"
   : >"$work/orders"
   with_present "$1"
-  while read -r topic partition leader replicas isr _ is_moving _ candidates wrong _; do
-    if has "$candidates" "$leader" && has "$candidates" "${replicas%%,*}"; then continue; fi
+  while read -r topic partition leader replicas isr _ is_moving _ candidates wrong more; do
+    if [[ $more == *short=* ]]; then
+      wrong+=,${more##*short=}
+    elif has "$candidates" "$leader" && has "$candidates" "${replicas%%,*}"; then
+      continue
+    fi
     # A stopped broker cannot take over, and Kafka's tool refuses a list that has one.
     if has "$candidates" "$leader" && ! has "$isr" "${replicas%%,*}"; then continue; fi
     ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
@@ -148,6 +153,7 @@ lead_from() {
     done
     [ -n "$first" ] ||
       stop "the ISR of $topic-$partition is $isr, and has none of the brokers $candidates that are to lead."
+    [[ ${first#,}$rest$last != "$replicas" || ${replicas%%,*} != "$leader" ]] || continue
     say "$topic $partition $replicas" >>"$work/earlier"
     say "$topic $partition ${first#,}$rest$last" >>"$work/orders"
   done <"$work/present"
@@ -163,7 +169,8 @@ lead_from() {
   reorder "$work/orders"
 }
 
-# Rows: TOPIC PARTITION CANDIDATES WRONG NEEDS_ALL_IN_ISR. Leaders change, so each run does it anew.
+# Rows: TOPIC PARTITION CANDIDATES WRONG NEEDS_ALL_IN_ISR [short=BROKERS].
+# Leaders change, so each run does it anew.
 move_leadership() {
   local topic partition leader candidates
   look "$work/rows"

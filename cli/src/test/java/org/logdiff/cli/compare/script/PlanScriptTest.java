@@ -43,6 +43,7 @@ import org.logdiff.cli.Reports;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
 import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
 
 /** The plan's script against a model cluster: broker 2 has lost a tombstone, and is the leader. */
@@ -99,6 +100,22 @@ class PlanScriptTest {
             .filter(call -> call.contains("--state"))
             .map(call -> call.startsWith("logdiff compare") && call.contains("--state=" + state))
             .toList());
+  }
+
+  @Test
+  void aShortReplicaGoesLastAlthoughACompleteOneLeads() throws Exception {
+    foo.replicas = List.of(1, 2, 3);
+    foo.leader = 1;
+    PartitionReport report =
+        Compared.of(
+            "foo",
+            9,
+            0,
+            List.of(
+                Reports.finding(FindingKind.MISSING_BEGINNING, Bytes.ofUtf8("K")).with(List.of())));
+    write("script", Comparison.resultOf(Reports.of(report)).plan());
+    execute();
+    assertEquals("reassign 1,3,2", cluster.changes.get(0));
   }
 
   @Test
