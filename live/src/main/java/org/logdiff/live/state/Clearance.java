@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.live.state.StoredVerdict.Doubt;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
@@ -96,7 +97,8 @@ record Clearance(
         || !((areAllFetched && hasAllReplicas && isDecided) || isOnlyReplicaRead())) { // row d
       return Optional.of(old);
     }
-    return old.symptoms().isComplete() || keepsCorrectReplica(old) // rows e and f
+    return !mayHaveSpreadByElection(old)
+            && (old.symptoms().isComplete() || keepsCorrectReplica(old)) // rows e and f
         ? Optional.empty()
         : Optional.of(old.with(old.symptoms(), Doubt.UNPROVEN));
   }
@@ -148,6 +150,17 @@ record Clearance(
             .anyMatch(node -> periods.stream().allMatch(each -> each.replicas().contains(node)))
         && (!loss.symptoms().isEmpty()
             || afterUnseenChanges(periods).stream().noneMatch(this::mayHaveWrongLeader));
+  }
+
+  /**
+   * Followers take over their leader's log start offset (Kafka 4.4, ReplicaFetcherThread), so this
+   * loss reaches replicas that stay assigned. A replica that was removed and added again is whole.
+   */
+  private boolean mayHaveSpreadByElection(StoredFindings loss) {
+    return loss.id().equals(FindingKind.MISSING_BEGINNING.id())
+        && periodsSince(loss).stream()
+            .takeWhile(each -> loss.node().stream().allMatch(each.replicas()::contains))
+            .anyMatch(this::mayHaveWrongLeader);
   }
 
   /** Only a leader is copied. */
