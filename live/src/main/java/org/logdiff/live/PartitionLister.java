@@ -22,7 +22,6 @@ import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.MarkedNames;
 import org.logdiff.format.privacy.Shown;
@@ -80,11 +79,10 @@ final class PartitionLister {
             .filter(each -> CoordinatorTopics.ALL.contains(each.name().topic()))
             .filter(each -> plan.withCoordinators() && !selected.isEmpty())
             .toList();
-    if (selected.size() < named.size()
-        && topicsOf(coordinators).contains(TransactionCoordinatorLog.TOPIC)) {
+    if (selected.size() < named.size()) {
       omissions.add(
           "the topics that are not compacted",
-          "they can lose transaction markers too; name them with --topic, or run logdiff txns --open",
+          "their replicas can lack transaction markers or the beginning of the log too; name them with --topic",
           false);
     }
     if (withSizes) {
