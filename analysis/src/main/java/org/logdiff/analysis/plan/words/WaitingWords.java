@@ -12,6 +12,8 @@ record WaitingWords(Subject subject) {
         .say(
             "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect then write them again, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
             new TransactionWords(subject).exports())
+        .say(
+            "The file also has the records that other producers wrote at those offsets, which must not be sent again. Add --producer with the transaction's producer id to leave them out.")
         .build();
   }
 
