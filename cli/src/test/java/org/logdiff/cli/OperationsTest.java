@@ -85,7 +85,7 @@ class OperationsTest {
             "5 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-on-disk"));
     assertEquals(
-        List.of("2 wait-until-directory-dropped kafka2=2", "4 wait-until-in-isr kafka2=2"),
+        List.of("2 wait-until-directory-dropped kafka2=2", "5 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-by-reassignment"));
     assertEquals(
         "replicas", step(report, "save-copies").at("/instructions/0/hosts/scope").asText());
