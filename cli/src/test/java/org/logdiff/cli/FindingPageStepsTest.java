@@ -166,7 +166,9 @@ class FindingPageStepsTest {
     for (Action action : plan.actions()) {
       if (action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT) {
         for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
-          text.append('\n').append(instruction.text()).append("\n\n");
+          text.append('\n')
+              .append(instruction.text())
+              .append(instruction.commands().isEmpty() ? "\n" : "\n\n");
           instruction
               .commands()
               .forEach(
