@@ -143,8 +143,8 @@ class IncidentAccountTest {
   void aStepHasTheSameNumberInEveryForm() throws IOException {
     OldCluster cluster = oneOutage().with(STUCK, "refunds", 1, 3);
     Path markdown = folder.resolve("summary.md");
-    String screen = cluster.screen("--markdown=" + markdown);
-    String plan = cluster.screen("--plan");
+    String screen = withoutConditions(cluster.screen("--markdown=" + markdown));
+    String plan = withoutConditions(cluster.screen("--plan"));
     List<MatchResult> steps =
         Pattern.compile("(?m)^  (\\d+)(?:-(\\d+))?(\\. \\w+)").matcher(screen).results().toList();
     int next = 1;
@@ -154,10 +154,15 @@ class IncidentAccountTest {
           next <= last;
           next++) {
         assertSays(plan, " " + next + step.group(3));
-        assertSays(Files.readString(markdown), " " + next + step.group(3));
+        assertSays(withoutConditions(Files.readString(markdown)), " " + next + step.group(3));
       }
     }
     assertTrue(next > steps.size() + 1, screen);
+  }
+
+  /** A line for several rebuilds has the condition of any of them before its verb. */
+  private static String withoutConditions(String text) {
+    return text.replace("After the answer, rebuild", "Rebuild");
   }
 
   @Test
