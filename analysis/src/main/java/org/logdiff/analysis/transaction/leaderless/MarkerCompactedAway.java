@@ -117,9 +117,13 @@ final class MarkerCompactedAway implements OtherCause {
                         || mayBeHarmless(suspect, owner)));
   }
 
-  /** No replica may be called wrong if one possible cause has done no harm. */
+  /**
+   * No replica may be called wrong if one possible cause has done no harm. A veto leaves that cause
+   * possible.
+   */
   private static boolean mayBeHarmless(UnmarkedData suspect, LoggedTransaction owner) {
-    return suspect.match().isCommit().equals(Optional.of(suspect.data().nextMarker().isCommit()))
+    Boolean served = suspect.data().nextMarker().isCommit();
+    return suspect.match().owners().stream().allMatch(each -> served.equals(each.isCommit()))
         && (suspect.outages().isEmpty()
             || suspect.followsUncleanElection()
             || suspect.outages().get(0).fromMs()

@@ -100,10 +100,14 @@ record SecondWitnesses(UnmarkedData suspect) {
         .map(each -> "the time without a leader fits " + Rivals.inWords(each));
   }
 
-  /** A rival with a property that no owner has. The property is that of a skipped transaction. */
+  /**
+   * A rival with a property that no owner has. The property is that of a skipped transaction. Such
+   * a rival says nothing about this data if a cleaner can have removed its records right after it.
+   */
   private Optional<LoggedTransaction> onlyRival(
       List<LoggedTransaction> rivals, Predicate<LoggedTransaction> isSkipped) {
     if (!suspect.stretches().contains(suspect.interrupted())
+        || (!suspect.data().isOpen() && suspect.last().hasGapAfter())
         || !suspect.isEachOwner(isSkipped.negate())) {
       return Optional.empty();
     }
