@@ -275,8 +275,7 @@ public final class Checkup {
         (id, cluster) -> {
           boolean areApart =
               id.isEmpty()
-                  || cluster.stream().map(CheckTargets.Broker::nodeId).distinct().count()
-                      < cluster.size();
+                  || cluster.stream().map(Checkup::nodeIdOf).distinct().count() < cluster.size();
           for (List<CheckTargets.Broker> group :
               areApart ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
             found.add(
@@ -285,6 +284,17 @@ public final class Checkup {
           }
         });
     return found;
+  }
+
+  /** Also of a controller, and of a broker that has none of the selected partitions. */
+  private static Optional<Integer> nodeIdOf(CheckTargets.Broker broker) {
+    return broker
+        .nodeId()
+        .or(
+            () ->
+                broker.whole().stream()
+                    .findFirst()
+                    .flatMap(each -> LogDir.readQuietly(each).nodeId()));
   }
 
   private ClusterMetadataLog metadataOf(CheckTargets.Broker broker) {

@@ -219,9 +219,11 @@ final class Coordinator {
                 .map(InterruptedData::producerId)
                 .collect(Collectors.toSet()));
     List<InterruptedData> interrupted = InterruptedData.withoutOpenOf(ended, all);
+    List<InterruptedData> ahead =
+        all.stream().filter(each -> each.isOpen() && ended.contains(each.producerId())).toList();
     List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted, history);
     if (suspects.isEmpty()) {
-      return new LostOnAllCheck.Judged(List.of(), List.of(), List.of());
+      return new LostOnAllCheck.Judged(List.of(), List.of(), List.of(), ahead);
     }
     List<InterruptedData> leaderless =
         interrupted.stream().filter(history::maySkipMarkerOf).toList();
@@ -231,7 +233,7 @@ final class Coordinator {
     List<LostOnAll> losses = ofCluster().lostOnAll(partition, history, interrupted, List.of(end));
 
     if (losses.stream().noneMatch(LostOnAll::isOpen)) {
-      return new LostOnAllCheck.Judged(losses, List.of(), leaderless);
+      return new LostOnAllCheck.Judged(losses, List.of(), leaderless, ahead);
     }
     ReplicaFacts facts =
         TransactionPass.over(replica.untilNextStart(), bytes -> {}).finish(inSyncMs, partition);
@@ -246,7 +248,7 @@ final class Coordinator {
     if (inSyncMs >= 0) {
       ofCluster().askAbout(partition, losses, open);
     }
-    return new LostOnAllCheck.Judged(losses, open, leaderless);
+    return new LostOnAllCheck.Judged(losses, open, leaderless, ahead);
   }
 
   private Set<Long> endedAhead(

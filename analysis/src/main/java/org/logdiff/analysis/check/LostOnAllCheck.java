@@ -45,8 +45,14 @@ final class LostOnAllCheck implements BatchCheck {
   /**
    * @param outlooks of the open transactions among the losses
    * @param leaderless the data after which the partition may have had no leader
+   * @param endedAhead the data that is open only because the replica lags, and is judged on a
+   *     longer log
    */
-  record Judged(List<LostOnAll> losses, List<Outlook> outlooks, List<InterruptedData> leaderless) {}
+  record Judged(
+      List<LostOnAll> losses,
+      List<Outlook> outlooks,
+      List<InterruptedData> leaderless,
+      List<InterruptedData> endedAhead) {}
 
   LostOnAllCheck(
       ReplicaFindings findings, Consumer<NotExamined> notes, boolean collectsGaps, Judge judge) {
@@ -116,6 +122,11 @@ final class LostOnAllCheck implements BatchCheck {
         LostOnAllFindings.confirmed(judged.losses(), judged.outlooks()).toList()) {
       findings.removeIf(finding -> isExplainedBy(loss, finding));
     }
+    // No offset is missing after such data, so the longer log has had no marker there either.
+    findings.removeIf(
+        finding ->
+            finding.kind() == FindingKind.LATE_TRANSACTIONAL_DATA
+                && judged.endedAhead().stream().anyMatch(data -> isAbout(data, finding)));
     Map<Boolean, List<LostOnAll>> isInDoubt =
         judged.losses().stream()
             .collect(Collectors.partitioningBy(loss -> mayHarmOthers(loss, state)));
@@ -134,7 +145,8 @@ final class LostOnAllCheck implements BatchCheck {
     }
     findings.replaceAll(
         finding ->
-            judged.leaderless().stream().anyMatch(data -> isAbout(data, finding))
+            finding.kind() == FindingKind.LOST_END_MARKER
+                    && judged.leaderless().stream().anyMatch(data -> isAbout(data, finding))
                 ? finding.withDetail(
                     finding.detail().with(Detail.Fact.MAY_BE_LOST_WITHOUT_LEADER, true))
                 : finding);
@@ -144,8 +156,7 @@ final class LostOnAllCheck implements BatchCheck {
   }
 
   private static boolean isAbout(InterruptedData data, Finding finding) {
-    return finding.kind() == FindingKind.LOST_END_MARKER
-        && Long.valueOf(data.producerId()).equals(finding.producerId())
+    return Long.valueOf(data.producerId()).equals(finding.producerId())
         && finding.candidateOffsets().stream().anyMatch(at -> data.isOpenAt(at.first()));
   }
 
