@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.ClusterComparison.Examined;
 import org.logdiff.analysis.ClusterComparison.Uncompared;
 import org.logdiff.analysis.ClusterComparison.Unfinished;
+import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
+import org.logdiff.analysis.compare.reader.Readers;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.Scope;
@@ -162,6 +164,27 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   @Override
   public boolean hasAskedSiblings() {
     return last.cluster().witnesses().siblings().wereAsked();
+  }
+
+  @Override
+  public boolean hasAskedCoordinators() {
+    return last.cluster().witnesses().wereCoordinatorsAsked();
+  }
+
+  @Override
+  public boolean dependsOnGroups() {
+    Witnesses witnesses = last.cluster().witnesses();
+    return last.examined().partitions().stream()
+        .flatMap(each -> each.draft().stream())
+        .anyMatch(
+            draft ->
+                Readers.mayChange(
+                    draft, witnesses.eventsOf(draft.topicPartition(), draft.topicId())));
+  }
+
+  @Override
+  public void reject() {
+    last = null;
   }
 
   @Override

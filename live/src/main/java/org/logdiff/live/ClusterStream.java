@@ -6,13 +6,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -50,6 +53,9 @@ public final class ClusterStream {
   /** Partitions that stay on the disk until the end. */
   private final Set<TopicPartition> kept = new HashSet<>();
 
+  /** The coordinators' topics that no part has needed so far. */
+  private final List<String> postponed;
+
   private long fetchedAtNanos;
   private boolean hasBegun;
   private boolean isStopped;
@@ -59,19 +65,26 @@ public final class ClusterStream {
    *
    * @throws IOException if the cluster is not described, or has nothing that the plan asks for
    */
-  public ClusterStream(EvidenceView view, ClusterFetch fetch, FetchSchedule schedule)
+  public ClusterStream(
+      EvidenceView view, ClusterFetch fetch, FetchSchedule schedule, OnDemand onDemand)
       throws IOException {
-    this(view, fetch, schedule, MOST_PARTITIONS_IN_PART);
+    this(view, fetch, schedule, onDemand, MOST_PARTITIONS_IN_PART);
   }
 
-  ClusterStream(EvidenceView view, ClusterFetch fetch, FetchSchedule schedule, int partitionsInPart)
+  ClusterStream(
+      EvidenceView view,
+      ClusterFetch fetch,
+      FetchSchedule schedule,
+      OnDemand onDemand,
+      int partitionsInPart)
       throws IOException {
     this.partitionsInPart = partitionsInPart;
     this.fetch = fetch;
     this.schedule = schedule;
     scratch = fetch.scratch();
     plan = fetch.list(schedule);
-    estimate = plan.inParts();
+    postponed = new ArrayList<>(plan.worthPostponing(onDemand));
+    estimate = plan.inParts(postponed);
     siblings = new SiblingFetch(view, fetch);
   }
 
@@ -122,16 +135,48 @@ public final class ClusterStream {
   private void begin() throws IOException {
     fetch.progress().begins(estimate);
     fetch.beginParts(
-        fetch.listing().selected().stream().flatMap(plan::nodesOf).collect(Collectors.toSet()));
+        Stream.concat(
+                fetch.listing().selected().stream().flatMap(plan::nodesOf),
+                postponed.stream().flatMap(plan::nodesOfEvidence))
+            .collect(Collectors.toSet()));
     for (String topic : CoordinatorTopics.ALL) {
       if (plan.chosen(any -> true).isEmpty()) {
         break;
       }
-      if (estimate.omittedTopics().contains(topic) || !fetchToKeep(topic)) {
-        omit(topic);
+      if (!postponed.contains(topic)) {
+        fetchOrOmit(topic);
       }
     }
     waiting.addAll(plan.chosen(topic -> !CoordinatorTopics.ALL.contains(topic)));
+  }
+
+  /**
+   * Fetches the postponed topics that this part needs. If there are any, the part is deleted and
+   * comes again, because {@linkplain ClusterFetch#fetchEvidence the evidence must be older}.
+   *
+   * @return whether the part comes again
+   */
+  boolean repeatAfter(Predicate<String> isNeeded) throws IOException {
+    List<String> needed = postponed.stream().filter(isNeeded).toList();
+    if (needed.isEmpty()) {
+      return false;
+    }
+    postponed.removeAll(needed);
+    List<TopicPartition> lastFirst =
+        fetch.part().stream().sorted(Comparator.reverseOrder()).toList();
+    release();
+    for (String topic : needed) {
+      fetchOrOmit(topic);
+    }
+    repeat(lastFirst);
+    fetchedAtNanos = System.nanoTime();
+    return true;
+  }
+
+  private void fetchOrOmit(String topic) throws IOException {
+    if (estimate.omittedTopics().contains(topic) || !fetchToKeep(topic)) {
+      omit(topic);
+    }
   }
 
   /** Returns whether the topic fits. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * @param partitions that are going to be fetched, without those that are only evidence
  * @param replicas of these partitions
  * @param evidenceBytes of the coordinators' partitions that are fetched only as evidence
+ * @param onDemandBytes the part of those bytes that is fetched only if the answer needs it
  * @param scratchBytes the most that will be on disk at one time
  * @param keptBytes the part of the scratch space that the coordinators' topics take
  * @param roomBytes how much of the disk may be used
@@ -22,13 +23,14 @@ public record FetchEstimate(
     List<ListedPartition> partitions,
     int replicas,
     long evidenceBytes,
+    long onDemandBytes,
     long scratchBytes,
     long keptBytes,
     long roomBytes,
     List<ListedPartition> refused,
     List<String> omittedTopics) {
 
-  /** All that is going to be fetched once. A partition with a finding is fetched again. */
+  /** All that may be fetched once. A partition with a finding is fetched again. */
   public long bytes() {
     return evidenceBytes + partitions.stream().mapToLong(FetchEstimate::bytesOf).sum();
   }

@@ -52,6 +52,42 @@ final class ScratchPlan {
     return evidence.stream().filter(each -> each.name().topic().equals(topic)).toList();
   }
 
+  /**
+   * The coordinators' topics that a run should first try to do without. If that fails, partitions
+   * are fetched once more, so they must be known to be smaller than those topics. After an
+   * election, the groups are always needed, because a committed offset can be the only trace of a
+   * truncation.
+   */
+  List<String> worthPostponing(OnDemand allowed) {
+    if (allowed == OnDemand.NOTHING
+        || !chosen(CoordinatorTopics.ALL::contains).isEmpty()
+        || listing.whyNoSizes().isPresent()) {
+      return List.of();
+    }
+    boolean needsGroups =
+        allowed != OnDemand.ALL || chosen.stream().anyMatch(each -> each.leaderEpoch() != 0);
+    List<String> topics =
+        CoordinatorTopics.ALL.stream()
+            .filter(topic -> !needsGroups || topic.equals(CoordinatorTopics.TRANSACTION_STATE))
+            .filter(topic -> !evidence(topic).isEmpty())
+            .toList();
+    long chosenBytes = chosen.stream().mapToLong(FetchEstimate::bytesOf).sum();
+    return chosenBytes < evidenceBytes(topics::contains) ? topics : List.of();
+  }
+
+  private long evidenceBytes(Predicate<String> isTopic) {
+    return evidence.stream()
+        .filter(each -> isTopic.test(each.name().topic()))
+        .mapToLong(FetchEstimate::bytesOf)
+        .sum();
+  }
+
+  /** The running brokers that are asked for a coordinators' topic as evidence. */
+  Stream<Integer> nodesOfEvidence(String topic) {
+    return evidence(topic).stream()
+        .flatMap(each -> nodesOf(each, CoordinatorTopics.replicasOf(topic)));
+  }
+
   /** The coordinators' topics may take this much, which leaves a quarter to all the others. */
   long mostKeptBytes() {
     return roomBytes / 4 * 3;
@@ -95,11 +131,11 @@ final class ScratchPlan {
         chosen(topic -> !CoordinatorTopics.ALL.contains(topic)).stream()
             .mapToLong(this::neededFor)
             .sum();
-    return estimate(keptBytes, otherBytes, List.of(), List.of());
+    return estimate(keptBytes, otherBytes, List.of(), List.of(), List.of());
   }
 
   /** Of a fetch that keeps only the coordinators' topics and one part. */
-  FetchEstimate inParts() {
+  FetchEstimate inParts(List<String> postponed) {
     long keptBytes = 0;
     List<String> omitted = new ArrayList<>();
     for (String topic : CoordinatorTopics.ALL) {
@@ -123,7 +159,8 @@ final class ScratchPlan {
         keptBytes,
         partBytes,
         streamed.stream().filter(each -> neededFor(each) > leftBytes).toList(),
-        omitted);
+        omitted,
+        postponed);
   }
 
   /**
@@ -135,17 +172,19 @@ final class ScratchPlan {
   }
 
   private FetchEstimate estimate(
-      long keptBytes, long otherBytes, List<ListedPartition> refused, List<String> omitted) {
+      long keptBytes,
+      long otherBytes,
+      List<ListedPartition> refused,
+      List<String> omitted,
+      List<String> postponed) {
     Set<ListedPartition> left = Set.copyOf(refused);
     List<ListedPartition> fetched = chosen.stream().filter(each -> !left.contains(each)).toList();
     return new FetchEstimate(
         listing,
         fetched,
         fetched.stream().mapToInt(each -> count(each, wanted)).sum(),
-        evidence.stream()
-            .filter(each -> !omitted.contains(each.name().topic()))
-            .mapToLong(FetchEstimate::bytesOf)
-            .sum(),
+        evidenceBytes(topic -> !omitted.contains(topic)),
+        evidenceBytes(topic -> !omitted.contains(topic) && postponed.contains(topic)),
         keptBytes + otherBytes,
         keptBytes,
         roomBytes,

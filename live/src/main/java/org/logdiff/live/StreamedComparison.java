@@ -42,7 +42,13 @@ public final class StreamedComparison<R> {
   public Result<R> run(Predicate<PartitionReport> isKept, Consumer<PartitionReport> listener)
       throws IOException {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
-      ComparisonReport report = confirmed(Set.copyOf(part));
+      Set<TopicPartition> names = Set.copyOf(part);
+      ComparisonReport first = comparison.compareFirstRead(fetch.directories(), names);
+      if (stream.repeatAfter(topic -> needs(topic, first))) {
+        comparison.reject();
+        continue;
+      }
+      ComparisonReport report = confirmed(names, first);
       stream.repeat(comparison.accept());
       report.partitions().forEach(listener);
       Map<String, PartitionReport> reports = new HashMap<>();
@@ -66,22 +72,35 @@ public final class StreamedComparison<R> {
     return comparison.finish(fetch.directories(), fetch.available());
   }
 
-  private ComparisonReport confirmed(Set<TopicPartition> part) throws IOException {
+  /**
+   * Whether a coordinators' topic could change the report of a first read. An error or a warning
+   * needs all of them, because its second read can raise other questions.
+   */
+  private boolean needs(String topic, ComparisonReport first) {
+    return hasErrorOrWarning(first)
+        || comparison.hasAskedCoordinators()
+        || comparison.hasAskedSiblings()
+        || (!topic.equals(CoordinatorTopics.TRANSACTION_STATE) && comparison.dependsOnGroups());
+  }
+
+  private static boolean hasErrorOrWarning(ComparisonReport report) {
+    return report.partitions().stream()
+        .flatMap(each -> each.findings().stream())
+        .anyMatch(each -> each.severity() != Severity.INFO);
+  }
+
+  private ComparisonReport confirmed(Set<TopicPartition> part, ComparisonReport firstRead)
+      throws IOException {
     Confirmation.Comparer again =
         replaced ->
             withSiblings(
                 comparison.compareAgain(fetch.directories(), replaced),
                 fetched -> comparison.compare(fetched, part));
-    Function<List<Path>, ComparisonReport> ofFirstRead =
-        fetched -> comparison.compareFirstRead(fetched, part);
-    ComparisonReport first = withSiblings(ofFirstRead.apply(fetch.directories()), ofFirstRead);
+    ComparisonReport first =
+        withSiblings(firstRead, fetched -> comparison.compareFirstRead(fetched, part));
     Confirmation.Outcome outcome = Confirmation.run(fetch, first, again);
     // A partition of which only files were given is not read again.
-    boolean isUnfinished =
-        outcome.lastReport() == first
-            && first.partitions().stream()
-                .flatMap(each -> each.findings().stream())
-                .anyMatch(each -> each.severity() != Severity.INFO);
+    boolean isUnfinished = outcome.lastReport() == first && hasErrorOrWarning(first);
     return outcome.discarded().isEmpty() && !isUnfinished
         ? outcome.lastReport()
         : again.compare(outcome.discarded());

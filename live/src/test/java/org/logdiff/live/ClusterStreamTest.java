@@ -70,6 +70,7 @@ class ClusterStreamTest {
   private long roomBytes = PLENTY_BYTES;
   private int partitionsInPart = 1;
   private FetchSchedule schedule = FetchSchedule.ALL;
+  private OnDemand onDemand = OnDemand.NOTHING;
   private ClusterStream stream;
   private final AtomicLong mostBytesOnDisk = new AtomicLong();
 
@@ -129,7 +130,8 @@ class ClusterStreamTest {
   }
 
   private ComparisonReport streamed() throws IOException {
-    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, partitionsInPart);
+    stream =
+        new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, partitionsInPart);
     return new StreamedComparison<>(stream, Comparison.inParts(request, Progress.NONE))
         .run(
             report -> {
@@ -146,7 +148,7 @@ class ClusterStreamTest {
     selection = new PartitionSelection(List.of("foo-0"), List.of());
     ClusterFetch fetch = newFetch();
     fetch.postponeTransactionState();
-    stream = new ClusterStream(EvidenceView.shared(), fetch, schedule, partitionsInPart);
+    stream = new ClusterStream(EvidenceView.shared(), fetch, schedule, onDemand, partitionsInPart);
     assertEquals(List.of(named("foo-0")), stream.next());
     assertEquals(List.of(), stream.next());
     assertEquals(Set.of(named("foo-0")), brokers.fetchedBytes.keySet());
@@ -221,6 +223,89 @@ class ClusterStreamTest {
     assertEquals(answers(whole()), answers(streamed()));
   }
 
+  @ParameterizedTest
+  @MethodSource("samples")
+  void evidenceOnDemandChangesNoAnswer(Sample sample) throws IOException {
+    serve(sample);
+    brokers.extraListedBytes = partition -> partition.topic().startsWith("__") ? 10 << 20 : 0;
+    onDemand = OnDemand.ALL;
+    selection =
+        new PartitionSelection(
+            List.of(),
+            brokers.replicas.keySet().stream()
+                .map(TopicPartition::topic)
+                .filter(topic -> !topic.startsWith("__"))
+                .distinct()
+                .toList());
+
+    assertEquals(answers(whole()), answers(streamed()));
+  }
+
+  private void askForFooBesideLargeCoordinators() {
+    write("__transaction_state-0", "a=*", "b=*", "c=*");
+    write("__consumer_offsets-0", "a=*");
+    selection = new PartitionSelection(List.of(), List.of("foo"));
+    onDemand = OnDemand.ALL;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ALL, 0, foo-0",
+    "ALL, 1, __consumer_offsets-0 foo-0",
+    "TRANSACTION_STATE, 0, __consumer_offsets-0 foo-0",
+    "NOTHING, 0, __consumer_offsets-0 __transaction_state-0 foo-0"
+  })
+  void aHealthyPartitionNeedsOnlyTheGroupsAndOnlyAfterAnElection(
+      OnDemand allowed, int leaderEpoch, String expected) throws IOException {
+    askForFooBesideLargeCoordinators();
+    onDemand = allowed;
+    write("foo-0", "a=1");
+    for (int node = 1; node <= 3; node++) {
+      on("foo-0", node).leaderEpoch = leaderEpoch;
+      on("foo-0", node).write("b", "1");
+    }
+
+    assertEquals(Verdict.CONSISTENT, streamed().verdict());
+    assertEquals(
+        expected,
+        brokers.fetchedBytes.keySet().stream()
+            .map(Object::toString)
+            .sorted()
+            .collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void aPartIsFetchedAgainAfterTheEvidenceThatItNeeds() throws IOException {
+    askForFooBesideLargeCoordinators();
+    write("foo-0", "a=1");
+    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand);
+    List<TopicPartition> part = stream.next();
+
+    assertTrue(stream.repeatAfter(topic -> true));
+    brokers.fetchedBytes.clear();
+
+    assertEquals(part, stream.next());
+    assertFalse(stream.repeatAfter(topic -> true));
+    assertEquals(Set.copyOf(part), brokers.fetchedBytes.keySet());
+    assertEquals(List.of(1, 2, 3), stream.fetch().copies().nodesOf(named("__transaction_state-0")));
+  }
+
+  @Test
+  void aTransactionLogThatDoesNotFitMattersOnlyIfItIsNeeded() throws IOException {
+    askForFooBesideLargeCoordinators();
+    roomBytes = 400_000;
+    write("foo-0", "a=1");
+    assertEquals(Verdict.CONSISTENT, streamed().verdict());
+
+    loseTombstone("foo-1", 2);
+    assertEquals(
+        List.of("__transaction_state as evidence"),
+        streamed().notExamined().stream()
+            .filter(NotExamined::leavesVerdictOpen)
+            .map(NotExamined::what)
+            .toList());
+  }
+
   @Test
   void siblingsAreFoundInAnyOrderAndOutsideTheBudget() throws IOException {
     serve(Samples.named("lost-abort-marker-read-tv2-killed"));
@@ -259,7 +344,7 @@ class ClusterStreamTest {
             passes.add(step);
           }
         };
-    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, 2);
+    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, 2);
     ComparisonReport report =
         new StreamedComparison<>(stream, Comparison.inParts(request, progress))
             .run(any -> false)
@@ -286,7 +371,7 @@ class ClusterStreamTest {
             Progress.NONE);
     RiskReport streamed =
         new StreamedComparison<>(
-                new ClusterStream(EvidenceView.shared(), newFetch(), schedule, 1),
+                new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, 1),
                 RiskAssessment.inParts(
                     new RiskRequest(request, 0, GivenConfig.NONE, Set.of()),
                     () -> atMs,
@@ -449,7 +534,7 @@ class ClusterStreamTest {
     brokers.settings.put(
         "plain", new FetchManifest.Settings(Map.of("cleanup.policy", "delete"), Map.of()));
     FetchEstimate estimate =
-        new ClusterStream(EvidenceView.shared(), newFetch(), schedule).estimate();
+        new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand).estimate();
     assertEquals(Map.of(), brokers.fetchedBytes);
     assertEquals(9, estimate.replicas());
     assertEquals(named("foo-1"), estimate.largest().orElseThrow().name());

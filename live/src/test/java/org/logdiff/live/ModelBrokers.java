@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.Replica;
@@ -37,6 +38,7 @@ class ModelBrokers implements Brokers {
   volatile boolean reportsSizes = true;
   volatile int responseBytes = 1;
   volatile Hook beforeFetch = (node, offset) -> {};
+  ToLongFunction<TopicPartition> extraListedBytes = partition -> 0;
   String clusterId = "model";
 
   interface Hook {
@@ -136,7 +138,11 @@ class ModelBrokers implements Brokers {
       throw new Refusal(Refusal.Kind.NOT_AUTHORIZED, "answered CLUSTER_AUTHORIZATION_FAILED");
     }
     Map<TopicPartition, Long> sizes = new TreeMap<>();
-    partitions.forEach(each -> sizes.put(each, replicas.get(each).get(node).sizeBytes()));
+    partitions.forEach(
+        each ->
+            sizes.put(
+                each,
+                replicas.get(each).get(node).sizeBytes() + extraListedBytes.applyAsLong(each)));
     return sizes;
   }
 

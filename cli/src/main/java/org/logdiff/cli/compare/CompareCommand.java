@@ -67,6 +67,7 @@ import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterStream;
+import org.logdiff.live.OnDemand;
 import org.logdiff.live.Scope;
 import org.logdiff.live.state.StateFile;
 import org.logdiff.live.state.StateSchedule;
@@ -282,7 +283,7 @@ public final class CompareCommand extends ConsoleCommand {
               () -> cluster.brokers(spec.commandLine()),
               request,
               cluster.wantsEstimate());
-      ClusterStream stream = fetched.stream(run.schedule());
+      ClusterStream stream = fetched.stream(run.schedule(), request, OnDemand.ALL);
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
       }

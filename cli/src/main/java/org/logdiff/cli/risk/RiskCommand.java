@@ -50,6 +50,7 @@ import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.live.FetchSchedule;
+import org.logdiff.live.OnDemand;
 import org.logdiff.live.Scope;
 import org.logdiff.live.state.ForecastResults;
 import org.logdiff.live.state.OutageForecast;
@@ -195,7 +196,8 @@ public final class RiskCommand extends ConsoleCommand {
             cluster,
             FetchedEvidence.plan(console.view(), cluster, scope, given.directories()))) {
       if (cluster.wantsEstimate()) {
-        return fetched.print(fetched.stream(FetchSchedule.ALL).estimate());
+        return fetched.print(
+            fetched.stream(FetchSchedule.ALL, given, OnDemand.TRANSACTION_STATE).estimate());
       }
       Result<RiskReport> result =
           stateFile.isEmpty()
@@ -218,7 +220,9 @@ public final class RiskCommand extends ConsoleCommand {
   private Result<RiskReport> assess(
       FetchedEvidence fetched, FetchSchedule schedule, RiskRequest request) throws IOException {
     return fetched.assess(
-        fetched.stream(schedule), request, at == null ? System::currentTimeMillis : request::atMs);
+        fetched.stream(schedule, request.comparison(), OnDemand.TRANSACTION_STATE),
+        request,
+        at == null ? System::currentTimeMillis : request::atMs);
   }
 
   /** The state file gets an observation and the errors, and its observations are evidence. */

@@ -436,6 +436,11 @@ public final class Witnesses {
     return coordinator;
   }
 
+  /** Whether a question was put to {@code __transaction_state}, with or without an answer. */
+  public synchronized boolean wereCoordinatorsAsked() {
+    return coordinator != null;
+  }
+
   /** Takes over what other witnesses have read of the same {@code __transaction_state}. */
   public synchronized void shareCoordinatorLogOf(Witnesses earlier) {
     coordinator = earlier.coordinator;

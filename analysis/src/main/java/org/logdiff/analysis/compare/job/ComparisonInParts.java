@@ -37,6 +37,15 @@ public interface ComparisonInParts<R> {
   /** Whether the last comparison has looked for a transaction in other partitions. */
   boolean hasAskedSiblings();
 
+  /** Whether the last comparison has looked into {@code __transaction_state}, even in vain. */
+  boolean hasAskedCoordinators();
+
+  /** Whether any committed offset could change the result of the last comparison. */
+  boolean dependsOnGroups();
+
+  /** Drops the last comparison and what it has read, because the evidence is about to grow. */
+  void reject();
+
   /**
    * Makes the last comparison count, in place of any earlier one of its partitions.
    *

@@ -92,6 +92,11 @@ final class AheadOfLog {
     }
   }
 
+  /** Without an election, no position counts as ahead. */
+  boolean isPossible() {
+    return latest(epochs) > 0 || !cleanElections.isEmpty() || !uncleanElections.isEmpty();
+  }
+
   /**
    * Why a position is ahead; empty if it is not, or if the log may only have been copied before the
    * commit.

@@ -51,6 +51,12 @@ public final class Readers {
     }
   }
 
+  /** Whether {@link #addTo} can add anything to a partition, whatever the groups have committed. */
+  public static boolean mayChange(PartitionDraft draft, List<PartitionEvent> events) {
+    return !draft.replicas().isEmpty()
+        && (!draft.findings().isEmpty() || new AheadOfLog(draft, events).isPossible());
+  }
+
   /**
    * @param events of a partition, by the cluster's metadata
    * @param isPartOfRun whether the run has other partitions too

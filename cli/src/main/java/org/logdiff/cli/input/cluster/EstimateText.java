@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -32,7 +33,17 @@ record EstimateText(Path folder, ScratchSpace scratch) {
                     Figures.bytes(estimate.bytes()),
                     Figures.bytes(Math.min(estimate.bytes(), estimate.scratchBytes())),
                     folder)
-            : " into " + folder + ". " + unknownSize(estimate));
+            : " into " + folder + ". " + unknownSize(estimate))
+        + onDemand(estimate).map(sentence -> " " + sentence).orElse("");
+  }
+
+  private static Optional<String> onDemand(FetchEstimate estimate) {
+    return Optional.of(estimate.onDemandBytes())
+        .filter(bytes -> bytes > 0)
+        .map(
+            bytes ->
+                "Of the coordinators' topics, %s are fetched only if the answer needs them."
+                    .formatted(Figures.bytes(bytes)));
   }
 
   private static String partitions(FetchEstimate estimate) {
@@ -133,6 +144,7 @@ record EstimateText(Path folder, ScratchSpace scratch) {
       lines.add(row("Scratch space", "in " + folder));
     }
     lines.add(row("Limit", scratch.limit()));
+    onDemand(estimate).ifPresent(sentence -> lines.addAll(List.of("", sentence)));
     if (estimate.isSampled()) {
       lines.add("");
       lines.add(

@@ -38,6 +38,7 @@ import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.FetchPlan;
 import org.logdiff.live.FetchSchedule;
+import org.logdiff.live.OnDemand;
 import org.logdiff.live.Scope;
 import org.logdiff.live.ScratchSpace;
 import org.logdiff.live.StreamedComparison;
@@ -259,7 +260,20 @@ public final class FetchedEvidence implements AutoCloseable {
 
   /** Lists the partitions for a fetch that keeps only a few of them at a time. */
   public ClusterStream stream(FetchSchedule schedule) throws IOException {
-    return new ClusterStream(console.view(), fetch, schedule);
+    return new ClusterStream(console.view(), fetch, schedule, OnDemand.NOTHING);
+  }
+
+  /**
+   * The same for a comparison whose evidence is not kept. Given directories can have partitions
+   * that belong to no part and cannot ask for more evidence, so beside them nothing is postponed.
+   */
+  public ClusterStream stream(FetchSchedule schedule, ComparisonRequest request, OnDemand onDemand)
+      throws IOException {
+    return new ClusterStream(
+        console.view(),
+        fetch,
+        schedule,
+        request.directories().isEmpty() ? onDemand : OnDemand.NOTHING);
   }
 
   /**

@@ -52,7 +52,7 @@ class FetchReporterTest {
             assumedCompacted,
             Optional.of("an ACL is missing").filter(why -> bytesEach.isEmpty()));
     return new FetchEstimate(
-        listing, partitions, 4, 0, bytesEach.orElse(0), 0, 3 * GIB, refused, List.of());
+        listing, partitions, 4, 0, 0, bytesEach.orElse(0), 0, 3 * GIB, refused, List.of());
   }
 
   private FetchReporter reporter(FetchReporter.Mode mode) throws IOException {
