@@ -8,7 +8,7 @@ import java.util.List;
  * thread.
  */
 public final class AlignmentBudget {
-  /** A few seconds at worst, and several alignments with the longest sequence that is kept. */
+  /** A few seconds at worst. */
   private long pairsLeft = 100_000_000;
 
   public boolean isSpent() {
