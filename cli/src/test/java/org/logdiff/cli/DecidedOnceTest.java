@@ -3,11 +3,13 @@ package org.logdiff.cli;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.samples.Effort;
@@ -62,6 +64,17 @@ class DecidedOnceTest {
         .should()
         .dependOnClassesThat()
         .haveNameMatching(".*(ArchiveInputStream|ZipInputStream|ZipFile|TarFile)")
+        .check(ProgramClasses.ALL);
+  }
+
+  @Test
+  void onlyThePartitionsStateBuildsTheControllersState() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*[.](Election|PartitionRoles)")
+        .should()
+        .callConstructorWhere(
+            JavaAccess.Predicates.targetOwner(JavaClass.Predicates.equivalentTo(Election.class)))
         .check(ProgramClasses.ALL);
   }
 }

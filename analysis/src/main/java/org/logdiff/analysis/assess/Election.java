@@ -12,7 +12,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -65,7 +64,7 @@ public record Election(
   }
 
   /** The state at the end of the metadata log; empty if that log lacks the partition. */
-  public static Optional<Election> of(
+  static Optional<Election> of(
       TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
     Optional<TopicHistory> topic =
         metadata.topic(partition.topic()).filter(each -> each.removed().isEmpty());
@@ -111,7 +110,7 @@ public record Election(
   }
 
   /** By a description of a cluster with ZooKeeper, which elects as KRaft does without the ELR. */
-  public static Optional<Election> onZooKeeper(
+  static Optional<Election> onZooKeeper(
       TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
     return given
         .described(partition)
@@ -147,11 +146,6 @@ public record Election(
                     .last(Optional.of(node))
                     .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
                     .asBoolean());
-  }
-
-  /** Whether a running cluster has another leader. A saved description has no time. */
-  public boolean isOutdatedBy(Optional<DescribedPartition> described) {
-    return described.filter(now -> now.atMs() != null && now.leader() != leader).isPresent();
   }
 
   public boolean hasLeader() {
@@ -248,6 +242,22 @@ public record Election(
         .map(Election::leader)
         .distinct()
         .toList();
+  }
+
+  /** Whether a broker is elected if it starts while the partition's other brokers are down. */
+  public boolean electsFirst(int node, boolean wasShutdownClean) {
+    return !(isr.size() > 1 && isr.contains(node))
+        && allDown().afterStart(node, wasShutdownClean).leader == node;
+  }
+
+  /** Whether a broker can lead with its log as it is, even if unclean elections are disabled. */
+  public boolean canElect(int node, IntPredicate wasShutdownClean) {
+    return isr.contains(node) || allDown().possibleLeaders(wasShutdownClean).contains(node);
+  }
+
+  /** The metadata cannot show that a broker has died since. */
+  private Election allDown() {
+    return withoutUncleanSetting().afterStops(replicas());
   }
 
   private Election changed(Set<Integer> nextIsr, int crashed, boolean mayBeUnclean) {

@@ -27,7 +27,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 /**
  * The state of a partition by all its given replicas: who leads, which followers merely lag, and
  * what the next election takes away. The comparison, {@code check}, {@code txns} and {@code start}
- * ask this class.
+ * ask this class, or its parts {@link PartitionRoles} and {@link FollowerLag}.
  *
  * @param roles the controller's last state; empty if that is unknown or outdated
  * @param history of the leaders and ISRs; empty if that is unknown
@@ -35,7 +35,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 public record PartitionImage(
     Optional<Election> roles, List<PartitionEvent> history, List<Replica> replicas)
     implements Closeable {
-  /** A running cluster's leader overrules the files. */
+
   public static PartitionImage of(
       TopicPartition partition,
       ClusterMetadataLog metadata,
@@ -43,13 +43,12 @@ public record PartitionImage(
       boolean isOnZooKeeper,
       List<PartitionEvent> history,
       List<Replica> replicas) {
-    Optional<Election> roles =
-        isOnZooKeeper
-            ? Election.onZooKeeper(partition, metadata, given)
-            : Election.of(partition, metadata, given)
-                .filter(any -> metadata.isReadToTheEnd() && !history.isEmpty());
     return new PartitionImage(
-        roles.filter(state -> !state.isOutdatedBy(given.described(partition))), history, replicas);
+        PartitionRoles.of(partition, metadata, given, isOnZooKeeper)
+            .exact()
+            .filter(any -> isOnZooKeeper || (metadata.isReadToTheEnd() && !history.isEmpty())),
+        history,
+        replicas);
   }
 
   /**
@@ -130,7 +129,9 @@ public record PartitionImage(
     Set<Long> ended = new HashSet<>();
     Replica ahead =
         replicas.stream()
-            .filter(other -> lagsBehind(replica, other))
+            .filter(
+                other ->
+                    new FollowerLag(history).tailOf(other, replica) == FollowerLag.Tail.FETCHED)
             .max(Comparator.comparingLong(Replica::logEndOffset))
             .orElse(null);
     if (ahead == null) {
@@ -150,28 +151,6 @@ public record PartitionImage(
       }
     }
     return ended;
-  }
-
-  /**
-   * Whether another log begins with a replica's, which will fetch the rest or has done so since.
-   */
-  private boolean lagsBehind(Replica own, Replica other) {
-    int ownEpoch = own.leaderEpochs().latest().orElse(-1);
-    int otherEpoch = other.leaderEpochs().latest().orElse(-1);
-    return other.logEndOffset() > own.logEndOffset()
-        && lastEpochOf(own).isPresent()
-        && lastEpochOf(own).equals(other.leaderEpochs().epochAt(own.logEndOffset() - 1))
-        && (ownEpoch < otherEpoch
-            || (ownEpoch == otherEpoch && !hasStoppedAsLeader(own, ownEpoch)));
-  }
-
-  private boolean hasStoppedAsLeader(Replica replica, int epoch) {
-    return !replica.copy().mayHaveRun()
-        && history.stream()
-            .anyMatch(
-                event ->
-                    event.leaderEpoch() == epoch
-                        && replica.nodeId().equals(Optional.of(event.leader())));
   }
 
   private static OptionalInt lastEpochOf(Replica replica) {

@@ -71,7 +71,7 @@ final class AssignedLogs {
     if (leads.isEmpty() || wasEmpty || isEmptyInIsr(partition, roles)) {
       return Optional.empty();
     }
-    boolean isFirst = isOnly || elections.isElectedFirst(roles);
+    boolean isFirst = isOnly || roles.electsFirst(node, own.wasClean());
     return Optional.of(
         new Hazard(
             isFirst ? Hazard.Cause.ABSENT_REPLICA : Hazard.Cause.MAY_LEAD_WITHOUT_LOG,

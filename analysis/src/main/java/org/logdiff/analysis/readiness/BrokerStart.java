@@ -22,6 +22,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.assess.PartitionRoles;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
@@ -39,11 +40,13 @@ import org.logdiff.analysis.check.start.Quorum;
 import org.logdiff.analysis.check.start.RaftLog;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.check.start.UnservedDirectories;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.ClusterWitnesses;
 import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.invariant.MisplacedGroups;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
@@ -113,6 +116,22 @@ final class BrokerStart {
       boolean isWhollyDown) {
     List<BrokerLogDirs> beside(BrokerLogDirs own) {
       return nodes.stream().filter(node -> node != own).toList();
+    }
+
+    PartitionRoles rolesOf(TopicPartition partition, BrokerLogDirs own, GivenConfig given) {
+      return PartitionRoles.of(
+          partition, metadata, given, metadata.isOnZooKeeper(own.meta(own.first())));
+    }
+
+    /** A broker that has served its records, or was not given, is expected to stay eligible. */
+    boolean wasShutdownClean(int nodeId) {
+      return nodes.stream()
+          .filter(each -> each.nodeId().equals(Optional.of(nodeId)))
+          .allMatch(
+              each ->
+                  each.wasClean()
+                      || (!starting.contains(nodeId)
+                          && copies.of(nodeId).reason() == BrokerCopy.Reason.FETCHED));
     }
   }
 

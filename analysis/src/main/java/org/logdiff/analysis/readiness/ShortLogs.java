@@ -3,17 +3,13 @@ package org.logdiff.analysis.readiness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.start.LoadedLog;
-import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.PartitionCopy;
@@ -44,7 +40,7 @@ final class ShortLogs {
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
   private final GivenConfig given;
-  private final Map<BrokerLogDirs, BrokerAccount> accounts;
+  private final BrokerStart.Cluster cluster;
   private final int node;
   private final boolean isDeciding;
 
@@ -54,7 +50,7 @@ final class ShortLogs {
     this.own = own;
     others = cluster.beside(own);
     metadata = cluster.metadata();
-    accounts = cluster.accounts();
+    this.cluster = cluster;
     isDeciding =
         cluster.isDeciding()
             && others.stream().noneMatch(other -> FetchManifest.isIn(view, other.first()));
@@ -70,35 +66,8 @@ final class ShortLogs {
         .map(PartitionHistory::last);
   }
 
-  /** A saved description counts only on ZooKeeper, which has no eligible leader replicas. */
   Optional<Election> roles(TopicPartition partition) {
-    return Election.of(partition, metadata, given)
-        .or(
-            () ->
-                Election.onZooKeeper(partition, metadata, given)
-                    .filter(any -> metadata.isOnZooKeeper(own.meta(own.first()))))
-        .or(
-            () ->
-                given
-                    .described(partition)
-                    .filter(now -> now.atMs() != null)
-                    .map(this::asDescribed));
-  }
-
-  /** A running cluster does not name the last known leader, so this broker may be the one. */
-  private Election asDescribed(DescribedPartition now) {
-    boolean hasElr = now.isr().isEmpty() || !now.elr().isEmpty();
-    return new Election(
-        new Election.Rules(
-            now.replicas(), hasElr, now.isr().size() + 1, now.isr().size() + 1, false),
-        now.leader(),
-        Set.copyOf(now.isr()),
-        Set.copyOf(now.elr()),
-        now.isr().isEmpty() && (now.elr().isEmpty() || now.elr().contains(node))
-            ? node
-            : Election.NOBODY,
-        now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
-        Election.Way.FROM_ISR_OR_ELR);
+    return cluster.rolesOf(partition, own, given).atStartOf(node);
   }
 
   /**
@@ -120,7 +89,8 @@ final class ShortLogs {
     for (BrokerLogDirs other : others) {
       committed = Math.max(committed, committedOn(other, partition, end));
     }
-    if (end < committed && state.filter(this::isElectedFirst).isPresent()) {
+    if (end < committed
+        && state.filter(last -> last.electsFirst(node, own.wasClean())).isPresent()) {
       return Optional.of(
           new Hazard(
               Hazard.Cause.LEADS_WITH_SHORT_LOG,
@@ -185,13 +155,14 @@ final class ShortLogs {
       return stored;
     }
     PartitionAccount account =
-        accounts
+        cluster
+            .accounts()
             .get(broker)
             .of(
                 partition,
                 Stream.concat(Stream.of(own), others.stream())
                     .filter(each -> each != broker)
-                    .map(accounts::get)
+                    .map(cluster.accounts()::get)
                     .toList());
     boolean isRefuted =
         account.contradictions().stream()
@@ -213,32 +184,8 @@ final class ShortLogs {
                     && own.directories(partition).isEmpty());
   }
 
-  /** Whether the broker is elected if it starts while the partition's other brokers are down. */
-  boolean isElectedFirst(Election last) {
-    return !(last.isr().size() > 1 && last.isr().contains(node))
-        && allDown(last).afterStart(node, own.wasClean()).leader() == node;
-  }
-
-  /** The metadata cannot show that a broker has died since. */
-  private static Election allDown(Election last) {
-    return last.withoutUncleanSetting().afterStops(last.replicas());
-  }
-
-  /** A broker that runs or was not given is expected to stay eligible. */
-  boolean wasShutdownClean(int id) {
-    return id == node
-        ? own.wasClean()
-        : others.stream()
-            .noneMatch(
-                other ->
-                    other.nodeId().equals(Optional.of(id))
-                        && !other.wasClean()
-                        && !FetchManifest.isIn(view, other.first()));
-  }
-
   Optional<String> whyItCanLead(Election last) {
-    if (last.isr().contains(node)
-        || allDown(last).possibleLeaders(this::wasShutdownClean).contains(node)) {
+    if (last.canElect(node, cluster::wasShutdownClean)) {
       return Optional.of("the metadata shows that this broker can be elected");
     }
     return last.rules().allowsUnclean()

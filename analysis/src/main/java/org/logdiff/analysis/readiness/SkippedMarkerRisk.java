@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.assess.PartitionRoles;
 import org.logdiff.analysis.assess.ShortIsr;
-import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
@@ -71,7 +70,7 @@ record SkippedMarkerRisk(
                 each ->
                     open.get(each).stream()
                         .filter(one -> staysOffline(one.partition()))
-                        .anyMatch(one -> one.mayLoseMarkerInSomeOrder(this::wasShutdownClean)))
+                        .anyMatch(one -> one.mayLoseMarkerInSomeOrder(cluster::wasShutdownClean)))
             .toList();
     return left.stream()
         .findFirst()
@@ -95,30 +94,17 @@ record SkippedMarkerRisk(
         || request.config().described(partition).filter(now -> now.leader() < 0).isPresent();
   }
 
-  /** A running cluster is more recent than the metadata log of a stopped broker. */
   private Optional<FencingOrders> stateOf(TopicPartition partition) {
-    Optional<DescribedPartition> running =
-        request.config().described(partition).filter(now -> now.atMs() != null);
-    return Election.of(partition, cluster.metadata(), request.config())
+    PartitionRoles roles =
+        PartitionRoles.of(partition, cluster.metadata(), request.config(), false);
+    return roles
+        .stored()
         .map(
-            logged ->
-                running
-                    .map(
-                        now ->
-                            new Election(
-                                logged.rules(),
-                                now.leader(),
-                                Set.copyOf(now.isr()),
-                                Set.copyOf(now.elr()),
-                                Election.NOBODY,
-                                now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
-                                logged.way()))
+            stored ->
+                roles
+                    .asReported(Election.NOBODY)
                     .map(now -> FencingOrders.of(now, any -> false))
-                    .orElseGet(() -> FencingOrders.of(logged, this::isStopped)));
-  }
-
-  private Stream<BrokerLogDirs> given(int node) {
-    return cluster.nodes().stream().filter(each -> each.nodeId().equals(Optional.of(node)));
+                    .orElseGet(() -> FencingOrders.of(stored, this::isStopped)));
   }
 
   private boolean isStopped(int node) {
@@ -129,14 +115,10 @@ record SkippedMarkerRisk(
             : copy.wasStoppedCleanly() && !copy.hasStartedSince());
   }
 
-  private boolean wasShutdownClean(int node) {
-    return given(node).allMatch(BrokerLogDirs::wasClean);
-  }
-
   /** Of several brokers, any may come up first. */
   private boolean staysOffline(Election state) {
     return starting.stream()
-        .anyMatch(node -> !state.afterStart(node, wasShutdownClean(node)).hasLeader());
+        .anyMatch(node -> !state.afterStart(node, cluster.wasShutdownClean(node)).hasLeader());
   }
 
   /** By the coordinators' logs, and by producer snapshots if some of those logs were not given. */
@@ -223,7 +205,7 @@ record SkippedMarkerRisk(
   private Finding finding(List<TopicPartition> partitions, List<MarkerSafeOrder.Open> open) {
     FindingKind kind = FindingKind.START_SKIPS_MARKER;
     boolean isUrgent = open.stream().anyMatch(MarkerSafeOrder.Open::mayLoseMarker);
-    List<Integer> order = MarkerSafeOrder.of(open, this::wasShutdownClean).orElse(List.of());
+    List<Integer> order = MarkerSafeOrder.of(open, cluster::wasShutdownClean).orElse(List.of());
     return new FindingBuilder(
             kind,
             Fingerprint.of(kind, partitions.get(0).toString(), null, "", null, partitions.size()),

@@ -14,6 +14,7 @@ import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionImage;
+import org.logdiff.analysis.assess.PartitionRoles;
 import org.logdiff.analysis.check.start.ElectionHazard;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.compare.evidence.Leadership;
@@ -36,7 +37,6 @@ final class StartElections {
   private final BrokerLogDirs own;
   private final BrokerStart.Cluster cluster;
   private final GivenConfig given;
-  private final ShortLogs rule;
   private final int node;
 
   private final Map<String, ElectionForecast> forecasts = new HashMap<>();
@@ -50,7 +50,6 @@ final class StartElections {
     this.own = own;
     this.cluster = cluster;
     this.given = given;
-    rule = new ShortLogs(view, own, cluster, given);
     node = own.nodeId().orElse(-1);
   }
 
@@ -58,9 +57,10 @@ final class StartElections {
    * @param isShort whether the broker's own log is known to lack committed records
    */
   Optional<Hazard> of(TopicPartition partition, boolean isShort) throws IOException {
-    Optional<Election> known = rule.roles(partition).filter(each -> each.replicas().contains(node));
+    PartitionRoles roles = cluster.rolesOf(partition, own, given);
+    Optional<Election> known = roles.atStartOf(node).filter(each -> each.replicas().contains(node));
     Optional<DescribedPartition> described = given.described(partition);
-    if (known.isEmpty() || known.get().isOutdatedBy(described)) {
+    if (known.isEmpty() || roles.areFilesOutdated()) {
       // A description does not name the last known leader.
       if (!own.wasClean()
           && described
@@ -150,7 +150,8 @@ final class StartElections {
    * @param hasLostEnd whether the broker's own checkpoints show that its log was longer
    */
   void noteUnknownIsr(TopicPartition partition, boolean hasLostEnd) throws IOException {
-    if (rule.roles(partition).isEmpty() && (hasLostEnd || mayElectShortLog(partition))) {
+    if (cluster.rolesOf(partition, own, given).atStartOf(node).isEmpty()
+        && (hasLostEnd || mayElectShortLog(partition))) {
       withUnknownIsr.add(partition);
     }
   }
@@ -213,7 +214,7 @@ final class StartElections {
   /** The checkpoints are enough to judge a clean election after a clean shutdown. */
   private boolean needsLogs(Election state) {
     return !own.wasClean()
-        || state.reachable(state.replicas(), rule::wasShutdownClean).stream()
+        || state.reachable(state.replicas(), cluster::wasShutdownClean).stream()
             .anyMatch(each -> each.way() != Election.Way.FROM_ISR_OR_ELR);
   }
 

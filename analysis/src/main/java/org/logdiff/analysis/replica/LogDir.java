@@ -22,7 +22,7 @@ import org.logdiff.format.layout.LogDirectory;
  * @param meta empty without a readable meta.properties
  * @param stoppedCleanly whether the clean shutdown marker is there; empty if the log dir's own
  *     files are not
- * @param isInUse whether a broker seems to run with it
+ * @param isInUse whether its files were written a moment ago, and so may change while they are read
  * @param fetched present if this was fetched from a running broker
  * @param slim present if this is a slim copy, or lies in one
  */
@@ -78,7 +78,7 @@ public record LogDir(
         recoveryPoints,
         stoppedCleanly.map(isClean -> isClean && !other.wasRunning()),
         other,
-        isInUse || other.wasSeenRunning(),
+        other.wasSeenRunning() || (isInUse && other.state() != BrokerCopy.State.CRASHED),
         fetched,
         slim);
   }

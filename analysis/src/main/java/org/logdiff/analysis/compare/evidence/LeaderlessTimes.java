@@ -22,6 +22,7 @@ import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
@@ -121,17 +122,15 @@ public final class LeaderlessTimes {
   }
 
   private void addRecorded(PartitionContext context, Leadership leadership) {
-    PartitionEvent from = null;
-    for (PartitionEvent event : leadership.past()) {
-      if (event.leader() < 0) {
-        from = from == null ? event : from;
-      } else if (from != null) {
+    for (LeaderHistory.Outage outage :
+        LeaderHistory.outagesIn(leadership.past(), Integer.MIN_VALUE, Integer.MAX_VALUE)) {
+      PartitionEvent from = outage.from();
+      if (from.leader() < 0 && outage.election() != null) {
         add(
             context,
-            event,
+            outage.election(),
             from.kind() == PartitionEvent.Kind.SNAPSHOT ? 0 : from.timestampMs(),
             true);
-        from = null;
       }
     }
   }

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FollowerLag;
 import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -330,47 +330,11 @@ public final class Leadership {
     return isr.isPresent() && replica.nodeId().isPresent() && !isInSync(replica);
   }
 
-  /**
-   * Whether a replica ends before others only because it was read or copied before them: it has
-   * been in the ISR ever since, so nothing was committed, let alone cleaned, without it.
-   */
-  public boolean wasReadEarlier(Replica replica, List<Replica> all) {
-    List<Replica> longer =
-        all.stream().filter(other -> other.logEndOffset() > replica.logEndOffset()).toList();
-    if (longer.isEmpty()) {
-      return false;
-    }
-    if (replica.fetched().isPresent()) {
-      return replica.fetched().get().wasInIsr();
-    }
-    if (events.isEmpty()) {
-      return replica.copy().mayHaveRun()
-          && !isOutOfSync(replica)
-          && longer.stream().allMatch(other -> mayHaveKeptUp(replica, other));
-    }
-    // A dead broker's own copy of the metadata has it in the ISR for ever.
-    if (!isInSync(replica)
-        || !isWhole()
-        || longer.stream().allMatch(other -> metadataEnds.apply(other).isEmpty())) {
-      return false;
-    }
-    long copiedAt = metadataEnds.apply(replica).orElse(0);
-    int node = replica.nodeId().orElseThrow();
-    return IntStream.range(1, events.size())
-        .filter(i -> events.get(i).at().offset() >= copiedAt)
-        .allMatch(i -> events.get(i - 1).isr().contains(node));
-  }
-
-  /**
-   * A description can be older than the copies. But on ZooKeeper the leader epoch rises when the
-   * controller takes a dead broker out of the ISR ({@code ZkReplicaStateMachine}, Kafka 3.9.1).
-   */
-  private boolean mayHaveKeptUp(Replica replica, Replica longer) {
-    return longer.highWatermark().orElse(Long.MAX_VALUE) <= replica.logEndOffset()
-        || (isInSync(replica)
-            && replica.inventory().has(EvidenceKind.LEADER_EPOCHS)
-            && replica.leaderEpochs().latest().equals(longer.leaderEpochs().latest())
-            && longer.cleanedTo().orElse(0) <= replica.logEndOffset());
+  /** See {@link FollowerLag#wasReadEarlier}. Damage in the metadata log can hide the latest ISR. */
+  boolean wasReadEarlier(Replica replica, List<Replica> all) {
+    return new FollowerLag(events)
+        .wasReadEarlier(
+            replica, all, isr.filter(any -> events.isEmpty() || isWhole()), metadataEnds);
   }
 
   /**

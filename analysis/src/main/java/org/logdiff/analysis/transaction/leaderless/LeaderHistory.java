@@ -55,7 +55,7 @@ public record LeaderHistory(
    * @param from the same as the election if one leader followed the other at once
    * @param election null while the partition has no leader
    */
-  record Outage(int lastLeader, PartitionEvent from, PartitionEvent election) {
+  public record Outage(int lastLeader, PartitionEvent from, PartitionEvent election) {
     long fromMs() {
       return from.timestampMs();
     }
@@ -259,6 +259,11 @@ public record LeaderHistory(
   }
 
   private List<Outage> outagesBetween(int fromEpoch, int toEpoch) {
+    return outagesIn(events, fromEpoch, toEpoch);
+  }
+
+  /** The outages that begin after one leader epoch, and up to another. */
+  public static List<Outage> outagesIn(List<PartitionEvent> events, int fromEpoch, int toEpoch) {
     List<Outage> outages = new ArrayList<>();
     PartitionEvent from = null;
     int leader = -1;

@@ -58,11 +58,6 @@ public record ReplicaEnd(
         replica.leaderEpochs());
   }
 
-  /** If so, the other replica may have to truncate the batches that only its log has. */
-  public boolean knowsLaterLeaderThan(ReplicaEnd other) {
-    return leaderEpochs.latest().orElse(-1) > other.leaderEpochs.latest().orElse(Integer.MAX_VALUE);
-  }
-
   private static boolean hasBatchOf(long producerId, OffsetRange offsets, Replica replica) {
     BatchLocator locator = new BatchLocator();
     try {

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.FollowerLag;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
-import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
@@ -170,14 +170,14 @@ record ReadPartition(
             .anyMatch(other -> !other.hasOpen(data) && other.isFarAheadOf(replica))) {
       return Optional.of(outlook.because(Outlook.Reason.REPLICAS_DIFFER));
     }
-    List<ReplicaFacts> ended =
+    List<FollowerLag.Tail> ended =
         replicas.stream()
-            .filter(other -> !other.hasOpen(data))
-            .map(ReadReplica::facts)
             .filter(
                 other ->
-                    other.logStartOffset() <= data.lastOffset()
-                        && other.logEndOffset() > data.lastOffset() + 1)
+                    !other.hasOpen(data)
+                        && other.facts().logStartOffset() <= data.lastOffset()
+                        && other.facts().logEndOffset() > data.lastOffset() + 1)
+            .map(other -> new FollowerLag(history.events()).tailOf(other.end(), replica.end()))
             .toList();
     boolean isStuck = outlook.isStuck() && !outlook.waitsForIsr();
     if (ended.isEmpty() || (isStuck && outlook.waiting() == Outlook.Waiting.DOES_NOT_HELP)) {
@@ -186,15 +186,8 @@ record ReadPartition(
     // After a clean election, the coordinator sends the new leader the marker again.
     boolean mayFetchMarker =
         outlook.waiting() == Outlook.Waiting.HELPS
-            || !ended.stream()
-                .map(ReplicaFacts::end)
-                .allMatch(replica.facts().end()::knowsLaterLeaderThan);
-    boolean isBehind =
-        !isStuck
-            && mayFetchMarker
-            && ended.stream()
-                .allMatch(other -> other.logEndOffset() > replica.facts().logEndOffset());
-    return isBehind
+            || !ended.stream().allMatch(FollowerLag.Tail.PERHAPS_TRUNCATED::equals);
+    return !isStuck && mayFetchMarker && !ended.contains(FollowerLag.Tail.NONE)
         ? Optional.empty()
         : Optional.of(outlook.because(Outlook.Reason.REPLICAS_DIFFER));
   }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.FollowerLag;
 import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.EvidenceKind;
@@ -30,7 +31,12 @@ import org.logdiff.format.privacy.Shown;
  *
  * @param endedAhead see {@link PartitionImage#endedAhead}
  */
-record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts, Set<Long> endedAhead) {
+record ReadReplica(
+    ReplicaSource source,
+    Broker broker,
+    ReplicaFacts facts,
+    FollowerLag.End end,
+    Set<Long> endedAhead) {
 
   /**
    * @param notes takes what was not examined
@@ -80,6 +86,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts, Set<
                 source,
                 new Broker(source.name(), replica.nodeId().orElse(null)),
                 facts,
+                FollowerLag.End.of(replica),
                 endedAhead(replica, facts, partition)));
       }
     } catch (IOException e) {
@@ -89,7 +96,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts, Set<
   }
 
   ReadReplica onlyOpen(LeaderHistory history) {
-    return new ReadReplica(source, broker, facts.onlyOpen(history), endedAhead);
+    return new ReadReplica(source, broker, facts.onlyOpen(history), end, endedAhead);
   }
 
   /** A replica may have missed the marker in a gap, whatever a longer log has later. */
