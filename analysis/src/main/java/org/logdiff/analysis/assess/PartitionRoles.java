@@ -26,7 +26,12 @@ public record PartitionRoles(Optional<Election> stored, Optional<DescribedPartit
             .or(
                 () ->
                     Election.onZooKeeper(partition, metadata, given).filter(any -> isOnZooKeeper)),
-        given.described(partition).filter(now -> now.atMs() != null));
+        reportedIn(given, partition));
+  }
+
+  /** A saved description has no time. */
+  static Optional<DescribedPartition> reportedIn(GivenConfig given, TopicPartition partition) {
+    return given.described(partition).filter(now -> now.atMs() != null);
   }
 
   /** Whether the running cluster has another leader than the files. */

@@ -38,22 +38,37 @@ public record ShortIsr(
     if (awaited.isEmpty()) {
       return Optional.empty();
     }
+    Integer minIsr = minIsrOf(partition, placement, metadata, given);
+    return isTooSmall(isr.size(), minIsr)
+        ? Optional.of(
+            new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr, placement.asOfMs()))
+        : Optional.empty();
+  }
+
+  /**
+   * Null if the evidence does not show it. Source: {@code Partition.effectiveMinIsr}, Kafka 4.4.0.
+   */
+  static Integer minIsrOf(
+      TopicPartition partition,
+      Placement placement,
+      ClusterMetadataLog metadata,
+      GivenConfig given) {
     ConfigValue setting =
         TopicConfiguration.of(
                 partition.topic(), given, metadata, metadata.topic(partition.topic()), false)
             .last(Optional.of(placement.leader()).filter(node -> node >= 0))
             .value(ConfigKey.MIN_INSYNC_REPLICAS);
-    // Partition.effectiveMinIsr, Kafka 4.4.0.
-    Integer minIsr =
-        setting.isKnown()
-            ? Integer.valueOf((int) Math.min(setting.asLong(), placement.replicas().size()))
-            : null;
-    // A value that only the brokers' properties files have is a reason for doubt if the usual 2
-    // would block.
-    return isr.size() < (minIsr == null ? 2 : minIsr)
-        ? Optional.of(
-            new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr, placement.asOfMs()))
-        : Optional.empty();
+    return setting.isKnown()
+        ? Integer.valueOf((int) Math.min(setting.asLong(), placement.replicas().size()))
+        : null;
+  }
+
+  /**
+   * A value that only the brokers' properties files have is a reason for doubt if the usual 2 would
+   * block.
+   */
+  static boolean isTooSmall(long isrSize, Integer minIsr) {
+    return isrSize < (minIsr == null ? 2 : minIsr);
   }
 
   /** The same of a partition of {@code __transaction_state}. */

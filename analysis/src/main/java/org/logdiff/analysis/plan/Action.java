@@ -3,8 +3,10 @@ package org.logdiff.analysis.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -22,8 +24,11 @@ public final class Action {
   private final List<Broker> leftStopped;
   private final ApplicationQuestion question;
 
+  /** Null until the ISRs are known. */
+  private final Stop stop;
+
   Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
-    this(type, phase, broker, targets, List.of(), List.of(), null);
+    this(type, phase, broker, targets, List.of(), List.of(), null, null);
   }
 
   private Action(
@@ -33,7 +38,9 @@ public final class Action {
       List<Target> targets,
       List<Broker> started,
       List<Broker> leftStopped,
-      ApplicationQuestion question) {
+      ApplicationQuestion question,
+      Stop stop) {
+    this.stop = stop;
     this.question = question;
     this.started = started;
     this.leftStopped = leftStopped;
@@ -64,12 +71,12 @@ public final class Action {
 
   /** The same action, beginning with the start of some brokers and not of others. */
   Action after(List<Broker> toStart, List<Broker> notToStart) {
-    return new Action(type, phase, broker, targets, toStart, notToStart, question);
+    return new Action(type, phase, broker, targets, toStart, notToStart, question, stop);
   }
 
   /** The same action for some of its targets. */
   Action only(List<Target> some) {
-    return new Action(type, phase, broker, some, started, leftStopped, question);
+    return new Action(type, phase, broker, some, started, leftStopped, question, stop);
   }
 
   /** The same action for the partitions of one application. */
@@ -80,7 +87,26 @@ public final class Action {
                 target ->
                     target.assessment().application().equals(Optional.of(asked.application())))
             .toList();
-    return new Action(type, phase, broker, own, started, leftStopped, asked);
+    return new Action(type, phase, broker, own, started, leftStopped, asked, stop);
+  }
+
+  Action with(Stop known) {
+    return new Action(type, phase, broker, targets, started, leftStopped, question, known);
+  }
+
+  /** Present if the action stops or restarts some brokers of a cluster that may be running. */
+  public Optional<Stop> stop() {
+    return Optional.ofNullable(stop)
+        .or(
+            () ->
+                Operations.stoppedBy(this)
+                    .map(nodes -> Stop.of(nodeIdsOf(nodes), ClusterIsrs.UNKNOWN)));
+  }
+
+  private Stream<Integer> nodeIdsOf(Nodes nodes) {
+    return nodes.equals(Nodes.REPLICAS)
+        ? assessments().stream().flatMap(each -> each.placement().replicas().stream())
+        : nodes.brokers().stream().map(Broker::nodeId);
   }
 
   /** Present for {@link ClusterAction#ASK_ABOUT_APPLICATIONS} in a plan. */

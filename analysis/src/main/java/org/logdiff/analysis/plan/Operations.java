@@ -12,10 +12,16 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
 import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OUT_OF_ISR_AND_ELR;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides which nodes an action stops, starts and waits for. */
 final class Operations {
+  /** These leave a restart to the operator's judgement, and so have no operations. */
+  private static final Set<ActionType> RESTARTING =
+      Set.of(Note.CHECK_CLEANER, Note.RAISE_MAX_MESSAGE_BYTES, SpaceAction.ENABLE_CLEANER);
+
   private final Action action;
 
   private Operations(Action action) {
@@ -34,6 +40,24 @@ final class Operations {
       return operations.of(type);
     }
     return action.type() == Note.USE_LAST_RELEASE ? operations.own(START) : List.of();
+  }
+
+  /**
+   * The nodes that an action stops or restarts; empty if there are none, or if it stops the whole
+   * cluster.
+   */
+  static Optional<Nodes> stoppedBy(Action action) {
+    if (action.type() == SpaceAction.RESUME_UPLOADS) {
+      return Optional.of(Nodes.of(List.of())); // whichever broker leads by then
+    }
+    if (RESTARTING.contains(action.type())) {
+      return Optional.of(new Operations(action).own());
+    }
+    return of(action).stream()
+        .filter(each -> each.type() == STOP)
+        .map(Operation::nodes)
+        .filter(nodes -> !nodes.equals(Nodes.ALL))
+        .findFirst();
   }
 
   private List<Operation> of(ClusterAction type) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
 
@@ -34,7 +35,8 @@ public record Replacement(
     boolean resetsCleaner,
     boolean expires,
     Optional<OffsetRange> deletedLeftOut,
-    List<String> export) {
+    List<String> export,
+    ClusterIsrs isrs) {
 
   /** What has become of the topic that the records were written to. */
   public enum Topic {
@@ -112,5 +114,13 @@ public record Replacement(
   /** The brokers whose copies were read, and are replaced. */
   public Nodes salvagedNodes() {
     return Nodes.of(brokers.stream().map(Copy::broker).toList());
+  }
+
+  public Stop stop() {
+    return Stop.of(
+        replacesEmptyDirectory()
+            ? assigned().stream()
+            : brokers.stream().map(copy -> copy.broker().nodeId()),
+        isrs);
   }
 }

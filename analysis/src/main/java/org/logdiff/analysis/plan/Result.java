@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.assess.PartitionFacts;
 
 /**
@@ -19,6 +20,7 @@ public final class Result<R> {
   private final List<PartitionResult> planned;
   private final List<PartitionFacts> ofStarts;
   private final Plan plan;
+  private final ClusterIsrs isrs;
 
   Result(
       R report,
@@ -26,6 +28,17 @@ public final class Result<R> {
       List<PartitionResult> planned,
       List<PartitionFacts> ofStarts,
       Plan plan) {
+    this(report, partitions, planned, ofStarts, plan, ClusterIsrs.UNKNOWN);
+  }
+
+  private Result(
+      R report,
+      List<PartitionResult> partitions,
+      List<PartitionResult> planned,
+      List<PartitionFacts> ofStarts,
+      Plan plan,
+      ClusterIsrs isrs) {
+    this.isrs = isrs;
     this.report = report;
     this.partitions = List.copyOf(partitions);
     this.planned = List.copyOf(planned);
@@ -70,5 +83,17 @@ public final class Result<R> {
   /** The partitions from which the plan was merged. */
   List<PartitionResult> planned() {
     return planned;
+  }
+
+  ClusterIsrs isrs() {
+    return isrs;
+  }
+
+  /** See {@link PlannedStops}. */
+  Result<R> knowing(ClusterIsrs known) {
+    return known.equals(isrs)
+        ? this
+        : new Result<>(
+            report, partitions, planned, ofStarts, PlannedStops.addedTo(plan, known), known);
   }
 }

@@ -48,7 +48,7 @@ public final class Results {
       Result<R> earlier, R report, List<PartitionFacts> ofStarts, Function<R, Result<R>> resultOf) {
     return Objects.equals(report, earlier.report()) && ofStarts.equals(earlier.ofStarts())
         ? earlier
-        : withStarts(resultOf.apply(report), ofStarts);
+        : withStarts(resultOf.apply(report), ofStarts).knowing(earlier.isrs());
   }
 
   /**

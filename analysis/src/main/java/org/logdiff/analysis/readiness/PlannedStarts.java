@@ -31,6 +31,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.WholeBrokerPlanner;
@@ -94,7 +95,8 @@ public final class PlannedStarts {
   }
 
   /**
-   * Adds to a result what else goes wrong when the brokers of its plan start.
+   * Adds to a result what else goes wrong when the brokers of its plan start or {@linkplain
+   * PlannedStops stop}.
    *
    * @param known fingerprints of findings that need no step
    */
@@ -105,6 +107,15 @@ public final class PlannedStarts {
 
   /** The same, which takes seconds for brokers with thousands of partitions. */
   public static <R> Result<R> addedTo(
+      EvidenceView view, Result<R> result, Given given, Set<String> known, Progress progress) {
+    return PlannedStops.addedTo(
+        view,
+        withStarts(view, result, given, known, progress),
+        given.directories(),
+        given.config());
+  }
+
+  private static <R> Result<R> withStarts(
       EvidenceView view, Result<R> result, Given given, Set<String> known, Progress progress) {
     if (!WholeBrokerPlanner.needsRunningBrokers(result.plan())) {
       return result;

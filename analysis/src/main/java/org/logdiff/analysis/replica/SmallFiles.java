@@ -50,7 +50,7 @@ public final class SmallFiles {
   }
 
   /** Empty for a broker's own log dir. */
-  Optional<FetchManifest> manifest(EvidenceView view, Path logDir) {
+  public Optional<FetchManifest> manifest(EvidenceView view, Path logDir) {
     try {
       return FetchManifest.in(view, logDir);
     } catch (IOException e) {

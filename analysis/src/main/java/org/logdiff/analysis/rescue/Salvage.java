@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -568,7 +569,11 @@ public final class Salvage {
                         && entry.reason() != Reason.TRUNCATED)
             .map(Entry::offsets)
             .findFirst(),
-        exportArguments());
+        exportArguments(),
+        ClusterIsrs.read(
+            given.replica().view(),
+            Stream.concat(Stream.of(request.directories()), request.beside().stream()).toList(),
+            request.config()));
   }
 
   /** Whether another replica has no damage, and covers all offsets of the new directory. */

@@ -24,6 +24,7 @@ import org.logdiff.analysis.cleaner.obstacle.OtherReplica;
 import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.SpacePlanner;
@@ -315,7 +316,8 @@ public final class Usage {
         atMs,
         request.isDeep(),
         byTopic(accounts),
-        plan,
+        PlannedStops.addedTo(
+            view, plan, all.stream().map(each -> List.of(each.path())).toList(), request.config()),
         unread.addedTo(failures, notes),
         notes.stream().distinct().toList());
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -143,11 +144,33 @@ public final class ClusterMetadataLog {
       Predicate<String> topics,
       boolean isMigrating,
       long changeLimit) {
+    return replayed(
+        view,
+        logDirs,
+        isMigrating,
+        copy -> MetadataReplay.of(copy.logDir(), copy.directory(), topics, changeLimit));
+  }
+
+  /** The last state of all topics. Their history begins only at the newest snapshot. */
+  @Internal
+  public static ClusterMetadataLog readLatest(
+      EvidenceView view, List<Path> logDirs, boolean isMigrating) {
+    return replayed(
+        view,
+        logDirs,
+        isMigrating,
+        copy -> MetadataReplay.fromNewestSnapshot(copy.logDir(), copy.directory()));
+  }
+
+  private static ClusterMetadataLog replayed(
+      EvidenceView view,
+      List<Path> logDirs,
+      boolean isMigrating,
+      Function<Copy, MetadataReplay> replayOf) {
     List<NotExamined> notes = new ArrayList<>();
     MetadataReplay best = null;
     for (Copy copy : copies(view, logDirs, notes)) {
-      MetadataReplay replay =
-          MetadataReplay.of(copy.logDir(), copy.directory(), topics, changeLimit);
+      MetadataReplay replay = replayOf.apply(copy);
       if (!isMigrating
           && isOnZooKeeper(metaProperties(view, copy.logDir()), replay.state().kraftBrokers())) {
         notes.add(

@@ -17,6 +17,7 @@ import org.logdiff.format.internal.MetadataRecord;
 import org.logdiff.format.internal.MetadataRecordType;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -73,21 +74,39 @@ final class MetadataReplay implements RecordVisitor {
 
   static MetadataReplay of(
       Path logDir, PartitionDirectory directory, Predicate<String> isAskedFor, long changeLimit) {
-    MetadataReplay replay = new MetadataReplay(logDir, isAskedFor, changeLimit);
+    return new MetadataReplay(logDir, isAskedFor, changeLimit).replay(directory, 0);
+  }
+
+  static MetadataReplay fromNewestSnapshot(Path logDir, PartitionDirectory directory) {
+    return new MetadataReplay(logDir, any -> true, MetadataState.CHANGE_LIMIT)
+        .replay(
+            directory,
+            directory.kraftSnapshots().stream()
+                .mapToLong(file -> file.name().offset().orElse(0))
+                .max()
+                .orElse(0));
+  }
+
+  private MetadataReplay replay(PartitionDirectory directory, long fromOffset) {
+    List<SegmentFiles> segments = directory.segments();
+    int skipped =
+        (int) segments.stream().skip(1).filter(next -> next.baseOffset() < fromOffset).count();
     try {
-      if (replay.start(directory)) {
-        new RecordWalk(directory.view(), replay).walk(directory.segments());
+      if (start(directory, fromOffset)) {
+        new RecordWalk(directory.view(), this).walk(segments.subList(skipped, segments.size()));
       }
     } catch (IOException e) {
-      replay.fallSilent("cannot be read: " + Shown.message(e));
+      fallSilent("cannot be read: " + Shown.message(e));
     }
-    return replay;
+    return this;
   }
 
   /** Applies a snapshot if the log does not begin at the beginning; false if there is none. */
-  private boolean start(PartitionDirectory directory) throws IOException {
+  private boolean start(PartitionDirectory directory, long fromOffset) throws IOException {
     long firstOffset =
-        directory.segments().isEmpty() ? Long.MAX_VALUE : directory.segments().get(0).baseOffset();
+        directory.segments().isEmpty()
+            ? Long.MAX_VALUE
+            : Math.max(fromOffset, directory.segments().get(0).baseOffset());
     isFromTheBeginning = firstOffset == 0;
     if (isFromTheBeginning) {
       return true;

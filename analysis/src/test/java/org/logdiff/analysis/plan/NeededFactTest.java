@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -82,7 +83,8 @@ class NeededFactTest {
             false,
             false,
             Optional.of(new OffsetRange(0, 9)),
-            List.of());
+            List.of(),
+            ClusterIsrs.UNKNOWN);
     List<RescueStep> steps = RescuePlanner.ofSalvage(replacement, false);
     for (String needed :
         List.of("decide-on-deleted-segments", "check-other-copies", "save-deleted-topic")) {

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.StatedPartition;
 import org.logdiff.analysis.config.ConfigKey;
@@ -159,7 +160,8 @@ class ProofCheckTest {
             false,
             false,
             Optional.empty(),
-            List.of()),
+            List.of(),
+            ClusterIsrs.UNKNOWN),
         operations);
   }
 

@@ -13,6 +13,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.examination.ReplicaExamination;
+import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.readiness.MetadataVersions;
@@ -246,7 +247,12 @@ public final class StartCommand extends ConsoleCommand {
             new KnownInReport(fingerprints).without(found), StartReport.class, Starts::resultOf);
     // A redacted report has fingerprints of its own.
     StartReport report = new KnownInReport(fingerprints).without(redacted);
-    Result<StartReport> shown = Results.revised(result, report, Starts::resultOf);
+    Result<StartReport> shown =
+        PlannedStops.addedTo(
+            console.view(),
+            Results.revised(result, report, Starts::resultOf),
+            comparison.directories(),
+            request.config());
     ToolJson tool = tool(redaction);
     boolean isWritten =
         form.write(

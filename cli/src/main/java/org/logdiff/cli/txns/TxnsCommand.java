@@ -12,7 +12,9 @@ import java.util.function.UnaryOperator;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.OpenTransactionResults;
+import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
@@ -280,7 +282,12 @@ public final class TxnsCommand extends ConsoleCommand {
     }
     redaction.numbering(console.view(), brokers);
     SurveyReport report = redaction.of(found, SurveyReport.class);
-    Result<SurveyReport> result = OpenTransactionResults.of(console.view(), report);
+    Result<SurveyReport> result =
+        PlannedStops.addedTo(
+            console.view(),
+            OpenTransactionResults.of(console.view(), report),
+            brokers,
+            GivenConfig.NONE);
     ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
     boolean written =
         FormOptions.writeTo(
@@ -378,7 +385,12 @@ public final class TxnsCommand extends ConsoleCommand {
 
   private ExitStatus write(
       TransactionsReport report, TransactionsRequest request, ToolJson tool, Detail detail) {
-    Result<TransactionsReport> result = OpenTransactionResults.of(console.view(), report);
+    Result<TransactionsReport> result =
+        PlannedStops.addedTo(
+            console.view(),
+            OpenTransactionResults.of(console.view(), report),
+            List.of(request.directories()),
+            GivenConfig.NONE);
     boolean written =
         output.write(
             console,

@@ -63,4 +63,16 @@ public record Advice(
         index, new Instruction(sentences + " " + own.text, own.commands, own.hosts, own.logDir));
     return new Advice(title, all, risk, spelledOut);
   }
+
+  /** The same advice, with a remark at the end of its title. */
+  Advice remarking(String remark) {
+    return new Advice(title + remark, instructions, risk, spelledOut);
+  }
+
+  /** The same advice, with one more instruction. */
+  Advice ending(String sentences) {
+    List<Instruction> all = new ArrayList<>(instructions);
+    all.add(new Instruction(sentences, List.of()));
+    return new Advice(title, all, risk, spelledOut);
+  }
 }

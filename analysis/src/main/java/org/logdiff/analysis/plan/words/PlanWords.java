@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
-import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Plan;
@@ -34,9 +35,15 @@ public final class PlanWords {
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
               "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
 
-  /** The evidence has only some of a broker's partitions, and is older than the stop. */
-  private static final String BEFORE_STOP =
-      "If a broker that this step needs stopped is running, first run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Each listed partition with that broker in its ISR will refuse acks=all or be offline, so go on only if that is acceptable.";
+  /**
+   * The titles of these steps ask for a stop, and stand on the first screen without the
+   * instructions.
+   */
+  private static final Set<ActionType> STOP_IN_TITLE =
+      Set.of(
+          ClusterAction.ELECT_COMPLETE_REPLICA,
+          SpaceAction.RESTART_FOR_RETENTION,
+          SpaceAction.ENABLE_CLEANER);
 
   private PlanWords() {}
 
@@ -63,15 +70,17 @@ public final class PlanWords {
 
   static Advice of(Subject subject) {
     Advice advice = ofType(subject);
-    List<Operation> operations = subject.action().operations();
-    return operations.stream()
-        .filter(each -> each.type() == Operation.Type.STOP && !each.nodes().equals(Nodes.ALL))
-        .findFirst()
-        .map(
-            stop ->
-                advice.beginning(
-                    advice.placesOf(operations).get(operations.indexOf(stop)), BEFORE_STOP))
-        .orElse(advice);
+    Action action = subject.action();
+    if (action.stop().isEmpty()) {
+      return advice;
+    }
+    StopWords stop = new StopWords(action.stop().get());
+    Advice warned =
+        action.operations().isEmpty()
+            ? advice.ending(stop.restartWarning())
+            : advice.beginning(
+                advice.spelledOut().getOrDefault(Operation.Type.STOP, 0), stop.warning());
+    return STOP_IN_TITLE.contains(action.type()) ? warned.remarking(stop.remark()) : warned;
   }
 
   private static Advice ofType(Subject subject) {

@@ -188,7 +188,9 @@ public final class RescueWords {
               reset("log-start-offset-checkpoint"))
           .on(replacement.salvagedNodes());
     }
-    return advice.risk(replacement.causesDowntime() ? downtime() : null);
+    return advice
+        .risk(replacement.causesDowntime() ? downtime() : null)
+        .beginning(0, new StopWords(replacement.stop()).warning());
   }
 
   private Command reset(String checkpoint) {

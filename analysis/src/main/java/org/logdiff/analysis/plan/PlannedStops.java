@@ -1,0 +1,77 @@
+package org.logdiff.analysis.plan;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.format.disk.EvidenceView;
+
+/** Adds to each step that stops a broker the partitions that the stop harms. */
+public final class PlannedStops {
+  private final ClusterIsrs isrs;
+
+  /** The node ids of the brokers that earlier steps have stopped, and not started again. */
+  private final Set<Integer> down = new HashSet<>();
+
+  private PlannedStops(ClusterIsrs isrs) {
+    this.isrs = isrs;
+  }
+
+  /**
+   * @param directories as the command was given them
+   */
+  public static <R> Result<R> addedTo(
+      EvidenceView view, Result<R> result, List<List<Path>> directories, GivenConfig given) {
+    return hasStop(result.plan())
+        ? result.knowing(ClusterIsrs.read(view, directories, given))
+        : result;
+  }
+
+  /** The same for a plan that is part of a report. */
+  public static Plan addedTo(
+      EvidenceView view, Plan plan, List<List<Path>> directories, GivenConfig given) {
+    return hasStop(plan) ? addedTo(plan, ClusterIsrs.read(view, directories, given)) : plan;
+  }
+
+  static Plan addedTo(Plan plan, ClusterIsrs isrs) {
+    PlannedStops stops = new PlannedStops(isrs);
+    List<Plan.Step> steps = new ArrayList<>();
+    for (Plan.Step step : plan.steps()) {
+      List<Action> alternatives = step.alternatives().stream().map(stops::withHarm).toList();
+      List<Action> actions = new ArrayList<>();
+      for (Action action : step.actions()) {
+        actions.add(stops.withHarm(action));
+        action.operations().forEach(stops::apply);
+      }
+      steps.add(new Plan.Step(actions, alternatives));
+    }
+    return new Plan(steps);
+  }
+
+  private static boolean hasStop(Plan plan) {
+    return plan.actionsAndAlternatives().stream().anyMatch(action -> action.stop().isPresent());
+  }
+
+  private Action withHarm(Action action) {
+    return action
+        .stop()
+        .map(
+            own -> action.with(Stop.of(Stream.concat(down.stream(), own.nodeIds().stream()), isrs)))
+        .orElse(action);
+  }
+
+  private void apply(Operation operation) {
+    List<Integer> nodeIds = operation.nodes().brokers().stream().map(Broker::nodeId).toList();
+    switch (operation.type()) {
+      case STOP -> down.addAll(nodeIds);
+      case START, START_IN_ORDER, START_WHEN_SAFE ->
+          down.removeIf(node -> nodeIds.isEmpty() || nodeIds.contains(node));
+      default -> {}
+    }
+  }
+}

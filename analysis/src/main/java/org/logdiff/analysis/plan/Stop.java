@@ -1,0 +1,20 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ClusterIsrs;
+
+/**
+ * The brokers that are down together in a step, and the partitions that this harms if they are
+ * running now.
+ *
+ * @param nodeIds empty if the evidence does not show them
+ */
+public record Stop(List<Integer> nodeIds, Map<ClusterIsrs.Harm, List<ClusterIsrs.Isr>> harmed) {
+  static Stop of(Stream<Integer> nodeIds, ClusterIsrs isrs) {
+    List<Integer> known = nodeIds.filter(Objects::nonNull).distinct().sorted().toList();
+    return new Stop(known, isrs.harmedByStopOf(known));
+  }
+}

@@ -1,0 +1,104 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.plan.Stop;
+import org.logdiff.analysis.report.Words;
+
+/** Names the partitions that the stop of running brokers harms. */
+record StopWords(Stop stop) {
+  private static final int MOST_TOPICS = 20;
+
+  /** The evidence is older than the stop, and may have only some of a broker's partitions. */
+  private static final String LIVE_CHECK =
+      "run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Each listed partition with that broker in its ISR will refuse acks=all or be offline, so go on only if that is acceptable.";
+
+  /** Whole sentences that come before the stop. */
+  String warning() {
+    return harm() + "If a broker that this step needs stopped is running, first " + LIVE_CHECK;
+  }
+
+  /** The same after an instruction that may end in a restart. */
+  String restartWarning() {
+    return harm() + "Before the restart, " + LIVE_CHECK;
+  }
+
+  private String harm() {
+    if (stop.harmed().isEmpty()) {
+      return "";
+    }
+    return "By the last known ISRs, while "
+        + ShortIsr.brokers(stop.nodeIds())
+        + (stop.nodeIds().size() == 1 ? " is" : " are")
+        + " down, "
+        + stop.harmed().entrySet().stream()
+            .map(each -> named(each.getValue()) + effectOf(each.getKey()))
+            .collect(Collectors.joining("; "))
+        + ". ";
+  }
+
+  /**
+   * For the end of a title, which people may follow without reading the step. Empty if nothing is
+   * harmed.
+   */
+  String remark() {
+    List<ClusterIsrs.Isr> all = stop.harmed().values().stream().flatMap(List::stream).toList();
+    return all.isEmpty()
+        ? ""
+        : "; "
+            + Words.some(
+                all.stream().map(each -> each.shownTopic() + "-" + each.number()).toList(), 2)
+            + (stop.harmed().containsKey(ClusterIsrs.Harm.PERHAPS_BELOW_MIN_ISR) ? " may" : " will")
+            + " refuse acks=all during the stop";
+  }
+
+  private static String effectOf(ClusterIsrs.Harm harm) {
+    return switch (harm) {
+      case OFFLINE -> " will be offline";
+      case BELOW_MIN_ISR -> " will be below min.insync.replicas";
+      case PERHAPS_BELOW_MIN_ISR ->
+          " will have one in-sync replica, which may be below min.insync.replicas";
+    };
+  }
+
+  private static String named(List<ClusterIsrs.Isr> partitions) {
+    Map<String, SortedSet<Integer>> byTopic = new LinkedHashMap<>();
+    partitions.forEach(
+        each ->
+            byTopic.computeIfAbsent(each.shownTopic(), any -> new TreeSet<>()).add(each.number()));
+    List<String> names = new ArrayList<>();
+    byTopic.keySet().stream()
+        .limit(MOST_TOPICS)
+        .forEach(topic -> names.add(named(topic, byTopic.get(topic))));
+    int more = byTopic.values().stream().skip(MOST_TOPICS).mapToInt(Set::size).sum();
+    if (more > 0) {
+      names.add(more + (more == 1 ? " more partition" : " more partitions"));
+    }
+    return Words.and(names);
+  }
+
+  /** As in {@code foo-3}, or {@code foo (partitions 0-2, 5)}. */
+  private static String named(String topic, SortedSet<Integer> numbers) {
+    if (numbers.size() == 1) {
+      return topic + "-" + numbers.first();
+    }
+    StringJoiner ranges = new StringJoiner(", ", topic + " (partitions ", ")");
+    int first = 0;
+    for (int number : numbers) {
+      first = numbers.contains(number - 1) ? first : number;
+      if (!numbers.contains(number + 1)) {
+        ranges.add(first == number ? "" + first : first + "-" + number);
+      }
+    }
+    return ranges.toString();
+  }
+}
