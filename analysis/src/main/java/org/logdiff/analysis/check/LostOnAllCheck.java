@@ -138,8 +138,11 @@ final class LostOnAllCheck implements BatchCheck {
             false);
       } else if (findings.removeIf(finding -> isExplainedBy(loss, finding))) {
         note(
-            "producer %d's data at offset %d has the right outcome, but not its own marker. Either no replica got that marker while the partition had no leader, or this one missed it; compare the replicas"
-                .formatted(loss.producerId(), loss.offsets().first()),
+            "producer %d's data at offset %d %s the right outcome, but not its own marker. Either no replica got that marker while the partition had no leader, or this one missed it; compare the replicas"
+                .formatted(
+                    loss.producerId(),
+                    loss.offsets().first(),
+                    loss.isHarmless() ? "has" : "may have"),
             true);
       }
     }
@@ -170,7 +173,7 @@ final class LostOnAllCheck implements BatchCheck {
    * This replica may have missed a marker of the other type, which has ended the data elsewhere.
    */
   private static boolean mayHarmOthers(LostOnAll loss, WalkedLog state) {
-    return loss.isHarmless()
+    return loss.mayBeHarmless()
         && state.gaps().intersects(loss.offsets().last() + 1, loss.nextMarker().offset());
   }
 

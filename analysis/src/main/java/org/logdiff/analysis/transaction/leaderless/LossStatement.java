@@ -123,7 +123,7 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
   }
 
   private Testimony testimony(boolean isDecided) {
-    return isDecided || !suspect.data().isOpen()
+    return isDecided || !(suspect.data().isOpen() || suspect.match().isVetoed())
         ? Testimony.NONE
         : new Testimony(
             new SecondWitnesses(suspect).testimony(),

@@ -145,6 +145,11 @@ public record LostOnAll(
     return nextMarker != null && Boolean.valueOf(nextMarker.isCommit()).equals(isCommit);
   }
 
+  /** The same, or only a veto leaves that open for a marker that this replica may have missed. */
+  public boolean mayBeHarmless() {
+    return isHarmless() || (doubt == Doubt.MAY_HAVE_MISSED_MARKER && proof.testimony().isVetoed());
+  }
+
   /** The outcome by which every replica serves the records, and compacts them. */
   public Outcomes.Outcome served() {
     return isOpen()
@@ -211,7 +216,9 @@ public record LostOnAll(
                   + ", and run logdiff again after that marker"
                   + proof.testimony().afterClause()));
     }
-    if (isOpen() || isProven() || doubt == Doubt.MAY_HAVE_MISSED_MARKER) {
+    if (isOpen()
+        || isProven()
+        || (doubt == Doubt.MAY_HAVE_MISSED_MARKER && !proof.testimony().isVetoed())) {
       return Optional.empty();
     }
     String harm =
@@ -237,7 +244,9 @@ public record LostOnAll(
                           + exportOptions()
                           + ", and ask the application's team which records were committed");
         };
-    return Optional.of(question(partition, producerId, offsets, why.formatted(harm)));
+    return Optional.of(
+        question(
+            partition, producerId, offsets, why.formatted(harm) + proof.testimony().afterClause()));
   }
 
   /** A note that leaves the verdict open. */

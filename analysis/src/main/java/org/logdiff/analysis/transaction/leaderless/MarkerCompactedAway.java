@@ -1,7 +1,6 @@
 package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
@@ -57,8 +56,7 @@ final class MarkerCompactedAway implements OtherCause {
   private static boolean isHarmlessOnOnlyReplica(UnmarkedData suspect) {
     return suspect.evidence().ends().size() == 1
         && !suspect.outages().isEmpty()
-        && !suspect.data().isOpen()
-        && suspect.match().isCommit().equals(Optional.of(suspect.data().nextMarker().isCommit()));
+        && suspect.fitsNextMarker();
   }
 
   /** A gap under a later leader never held the marker of a transaction that had ended before. */
@@ -117,13 +115,9 @@ final class MarkerCompactedAway implements OtherCause {
                         || mayBeHarmless(suspect, owner)));
   }
 
-  /**
-   * No replica may be called wrong if one possible cause has done no harm. A veto leaves that cause
-   * possible.
-   */
+  /** No replica may be called wrong if one possible cause has done no harm. */
   private static boolean mayBeHarmless(UnmarkedData suspect, LoggedTransaction owner) {
-    Boolean served = suspect.data().nextMarker().isCommit();
-    return suspect.match().owners().stream().allMatch(each -> served.equals(each.isCommit()))
+    return suspect.fitsNextMarker()
         && (suspect.outages().isEmpty()
             || suspect.followsUncleanElection()
             || suspect.outages().get(0).fromMs()

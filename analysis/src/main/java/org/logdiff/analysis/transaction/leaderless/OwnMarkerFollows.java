@@ -1,6 +1,5 @@
 package org.logdiff.analysis.transaction.leaderless;
 
-import java.util.Optional;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
 
@@ -17,9 +16,12 @@ final class OwnMarkerFollows implements OtherCause {
           ? Verdict.leaves(Doubt.MAY_HAVE_HAD_MARKER)
           : Verdict.EXPLAINS;
     }
-    boolean isAsGoodAsOwn =
-        suspect.last().equals(data.last())
-            && suspect.match().isCommit().equals(Optional.of(data.nextMarker().isCommit()));
-    return isAsGoodAsOwn ? Verdict.EXPLAINS : Verdict.RULED_OUT;
+    boolean isAsGoodAsOwn = suspect.last().equals(data.last()) && suspect.fitsNextMarker();
+    if (!isAsGoodAsOwn) {
+      return Verdict.RULED_OUT;
+    }
+    return suspect.match().isVetoed()
+        ? Verdict.leaves(Doubt.MAY_HAVE_HAD_MARKER)
+        : Verdict.EXPLAINS;
   }
 }

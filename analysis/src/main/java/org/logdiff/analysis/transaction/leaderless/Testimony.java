@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.List;
 
 /**
- * What the evidence has about open data whose outcome it does not prove.
+ * What the evidence has about open or vetoed data whose outcome it does not prove.
  *
  * @param isVetoed whether a witness contradicts the alignment, so that nothing may decide instead
  * @param needsMetadata whether the times without a leader are unknown, and may decide

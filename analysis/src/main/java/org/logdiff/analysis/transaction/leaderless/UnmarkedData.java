@@ -153,6 +153,14 @@ record UnmarkedData(
                     owner.times().isComplete() && owner.isCommit() != data.nextMarker().isCommit());
   }
 
+  /**
+   * Whether the order gives the data the outcome of the next marker. A veto leaves that possible.
+   */
+  boolean fitsNextMarker() {
+    return !data.isOpen()
+        && match.isCommitByOrder().equals(Optional.of(data.nextMarker().isCommit()));
+  }
+
   private boolean isBetweenMarkers(LoggedTransaction owner) {
     return owner.completedMs() < data.nextMarker().timestampMs() + Invariant.CLOCKS_APART_MS
         && (data.markerBefore() == null

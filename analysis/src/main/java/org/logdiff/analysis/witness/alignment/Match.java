@@ -85,7 +85,12 @@ public record Match(
 
   /** The outcome on which all owners agree, unless other evidence contradicts it. */
   public Optional<Boolean> isCommit() {
-    return isVetoed() ? Optional.empty() : outcomeOf(owners);
+    return isVetoed() ? Optional.empty() : isCommitByOrder();
+  }
+
+  /** The same in spite of any veto. This may only clear a replica, and must never be stated. */
+  public Optional<Boolean> isCommitByOrder() {
+    return outcomeOf(owners);
   }
 
   static Optional<Boolean> outcomeOf(List<LoggedTransaction> transactions) {
