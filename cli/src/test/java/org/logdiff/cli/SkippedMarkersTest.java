@@ -575,7 +575,7 @@ class SkippedMarkersTest {
     String plan = text("compare", SAMPLE.brokers(), "-p", "foo-1", "--plan");
     assertTrue(
         plan.matches(
-            ".*logdiff export .*--offsets 2\\.\\. .*open.jsonl.* abort .*--start-offset 2.*"),
+            ".*logdiff export .*--producer \\d+ --offsets 2\\.\\. .*open.jsonl.* abort .*--start-offset 2.*"),
         plan);
   }
 

@@ -14,6 +14,7 @@ import org.logdiff.format.TopicPartition;
  * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
  *     Fingerprint.aliases}
  * @param commits the offsets that a group has lost
+ * @param timeout null unless one is known to be ahead that discards open records
  * @param further the findings that this one is the example of. Only a comparison has any, so they
  *     are not stored
  */
@@ -25,9 +26,10 @@ public record Detail(
     List<String> aliases,
     List<LostCommit> commits,
     List<ShortIsr> shortIsrs,
+    Timeout timeout,
     @JsonIgnore FurtherKeys further) {
   public static final Detail NONE =
-      new Detail(null, Set.of(), List.of(), null, List.of(), null, null, null);
+      new Detail(null, Set.of(), List.of(), null, List.of(), null, null, null, null);
 
   /**
    * A line of a broker's text log.
@@ -36,6 +38,11 @@ public record Detail(
    * @param shows in logdiff's words, with nothing of the line's own text
    */
   public record Citation(String file, long line, String shows) {}
+
+  /**
+   * When a coordinator will abort a producer's open records in a partition, and how many those are.
+   */
+  public record Timeout(long producerId, long atMs, long records) {}
 
   /** A committed offset that the group's coordinator no longer finds. */
   public record LostCommit(String group, TopicPartition partition, long offset) {}
@@ -98,8 +105,7 @@ public record Detail(
     JOINS_LATER_TRANSACTION,
     /** The coordinator runs the open transaction, and is not late. */
     MAY_BE_RUNNING,
-    /** The ABORT at a timeout would hide open records that may be meant to be read. */
-    TIMEOUT_DISCARDS_RECORDS,
+
     /** The open transaction is running, and the repair of a stuck one must not wait for it. */
     IS_NOT_AWAITED,
     /** The coordinator runs the open transaction, and should have ended it by now. */
@@ -224,11 +230,11 @@ public record Detail(
 
   public static Detail of(Fact... facts) {
     return new Detail(
-        null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null, null, null);
+        null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null, null, null, null);
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null, null, null);
+    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null, null, null, null);
   }
 
   public static Detail of(LossDetail loss) {
@@ -236,7 +242,7 @@ public record Detail(
   }
 
   public static Detail ofCommits(List<LostCommit> commits) {
-    return new Detail(null, Set.of(), List.of(), null, List.of(), commits, null, null);
+    return new Detail(null, Set.of(), List.of(), null, List.of(), commits, null, null, null);
   }
 
   /**
@@ -261,7 +267,7 @@ public record Detail(
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all, citations, loss, aliases, commits, shortIsrs, further);
+    return new Detail(hazard, all, citations, loss, aliases, commits, shortIsrs, timeout, further);
   }
 
   public Detail without(Fact fact) {
@@ -273,33 +279,39 @@ public record Detail(
         aliases,
         commits,
         shortIsrs,
+        timeout,
         further);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts, citations, loss, aliases, commits, shortIsrs, further);
+    return new Detail(other, facts, citations, loss, aliases, commits, shortIsrs, timeout, further);
   }
 
   public Detail with(LossDetail other) {
-    return new Detail(hazard, facts, citations, other, aliases, commits, shortIsrs, further);
+    return new Detail(
+        hazard, facts, citations, other, aliases, commits, shortIsrs, timeout, further);
   }
 
   public Detail citing(List<Citation> lines) {
     return new Detail(
-        hazard, facts, List.copyOf(lines), loss, aliases, commits, shortIsrs, further);
+        hazard, facts, List.copyOf(lines), loss, aliases, commits, shortIsrs, timeout, further);
   }
 
   public Detail withAliases(List<String> others) {
     return new Detail(
-        hazard, facts, citations, loss, List.copyOf(others), commits, shortIsrs, further);
+        hazard, facts, citations, loss, List.copyOf(others), commits, shortIsrs, timeout, further);
   }
 
   public Detail withShortIsrs(List<ShortIsr> others) {
-    return new Detail(hazard, facts, citations, loss, aliases, commits, others, further);
+    return new Detail(hazard, facts, citations, loss, aliases, commits, others, timeout, further);
   }
 
   public Detail with(FurtherKeys others) {
-    return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, others);
+    return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, timeout, others);
+  }
+
+  public Detail withTimeout(Timeout other) {
+    return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, other, further);
   }
 }

@@ -134,6 +134,9 @@ final class FindingActions {
   void addAll() {
     for (Finding finding : assessment.findings()) {
       if (isLackedByAll(assessment, finding)) {
+        if (finding.detail().timeout() != null) {
+          actions.add(Note.SAVE_OPEN_RECORDS, null, List.of(finding));
+        }
         if (!assessment.facts().comparison().coverage().hasAllReplicas()) {
           actions.add(Note.FIND_OTHER_REPLICAS, null, List.of(finding));
         }
@@ -210,19 +213,24 @@ final class FindingActions {
         openOnAll.of(finding.producerId()).stream()
             .sorted(Comparator.comparingLong(Target::startOffset))
             .toList();
+    boolean areCommitted =
+        isCommitted(ofProducer.get(0)) && ofProducer.stream().noneMatch(FindingActions::isAborted);
+    if (areCommitted && finding.detail().has(Fact.JOINS_LATER_TRANSACTION)) {
+      return List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.COMMIT_LATER_TRANSACTION);
+    }
+    // The release begins with a stop of the producer, which would abort these records too.
+    if (finding.detail().timeout() != null
+        && !ofProducer.stream().allMatch(FindingActions::isAborted)) {
+      return List.of(Note.FIND_OUTCOME);
+    }
     // No marker is written while a replica that was not compared may still be the source of a
     // rebuild.
     if (!assessment.facts().comparison().coverage().hasAllReplicas()
         && isCommitted(ofProducer.get(0))) {
       return List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.RELEASE_CONSUMERS);
     }
-    if (isCommitted(ofProducer.get(0))
-        && ofProducer.stream().noneMatch(FindingActions::isAborted)) {
-      return List.of(
-          Note.KEEP_COMMITTED_TRANSACTION,
-          finding.detail().has(Fact.JOINS_LATER_TRANSACTION)
-              ? Note.COMMIT_LATER_TRANSACTION
-              : COMMIT_TRANSACTION);
+    if (areCommitted) {
+      return List.of(Note.KEEP_COMMITTED_TRANSACTION, COMMIT_TRANSACTION);
     }
     // txns gets the proof that an abort needs.
     return ofProducer.stream().allMatch(FindingActions::isAborted)
@@ -431,7 +439,7 @@ final class FindingActions {
 
   private List<ActionType> ofOpenTransaction(Detail detail) {
     List<ActionType> types = new ArrayList<>();
-    if (detail.has(Fact.TIMEOUT_DISCARDS_RECORDS)) {
+    if (detail.timeout() != null) {
       types.add(Note.SAVE_OPEN_RECORDS);
     }
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {

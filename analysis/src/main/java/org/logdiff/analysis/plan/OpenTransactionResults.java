@@ -42,9 +42,16 @@ public final class OpenTransactionResults {
     return Results.of(report, partitions(view, report.blocked()));
   }
 
-  /** If any transaction is stuck, the plan has no step that waits for the running ones. */
+  /**
+   * If any transaction is stuck or joined, the plan has no step that waits for the running ones.
+   */
   private static List<PartitionResult> partitions(EvidenceView view, List<BlockedPartition> all) {
-    boolean isAnyStuck = all.stream().anyMatch(blocked -> blocked.worst().isStuck());
+    boolean isAnyStuck =
+        all.stream()
+            .anyMatch(
+                blocked ->
+                    blocked.worst().isStuck()
+                        || blocked.open().stream().anyMatch(Outlook::isJoined));
     Predicate<Outlook> isNotAwaited =
         outlook -> isAnyStuck && outlook.waiting() == Outlook.Waiting.HELPS;
     List<PartitionResult> partitions = new ArrayList<>();
@@ -56,6 +63,7 @@ public final class OpenTransactionResults {
               .map(
                   outlook ->
                       new PartitionFacts.OpenTransaction(
+                          outlook.data().producerId(),
                           outlook.data().firstOffset(),
                           outlook
                               .detail(!blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())

@@ -58,7 +58,9 @@ public enum Provision {
   SAVE_REPLACED_VALUES(Note.SAVE_WRONG_OUTCOMES),
   CORRECT_COMMITTED_OFFSETS(Note.CORRECT_WRONG_OUTCOMES),
   RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION),
-  /** No coordinator is known to write the marker. */
+  /** The plan has no step that waits for the running transaction. */
+  RESTORE_JOB_MEANWHILE(Note.SAVE_OPEN_RECORDS),
+  /** No coordinator is known to write the marker, and no earlier step saves the records. */
   SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
   REBUILD_IF_COPY_IS_WHOLE(COPY_AGAIN),
@@ -203,11 +205,17 @@ public enum Provision {
               .and(partition(Provision::mayBeCompacted));
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case RESTORE_JOB_BEFORE_TIMEOUT ->
-          target ->
-              target.details().anyMatch(each -> each.has(Detail.Fact.TIMEOUT_DISCARDS_RECORDS));
+          target -> target.details().anyMatch(each -> each.timeout() != null);
+      case RESTORE_JOB_MEANWHILE ->
+          target -> target.details().anyMatch(each -> each.has(Detail.Fact.IS_NOT_AWAITED));
       case SAVE_COMMITTED_RECORDS ->
           target ->
-              target.details().anyMatch(each -> !each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
+              target
+                  .details()
+                  .anyMatch(
+                      each ->
+                          !each.has(Detail.Fact.COORDINATOR_WRITES_MARKER)
+                              && each.timeout() == null);
       case COORDINATOR_WRITES_COMMIT ->
           target ->
               target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));

@@ -86,10 +86,12 @@ public record Target(
   /** Those of its findings and of its open transactions. */
   Stream<Detail> details() {
     return Stream.concat(
-        findings.stream().map(Finding::detail),
-        assessment.facts().command().open().stream()
-            .filter(each -> openTransactions.contains(each.firstOffset()))
-            .map(PartitionFacts.OpenTransaction::detail));
+        findings.stream().map(Finding::detail), open().map(PartitionFacts.OpenTransaction::detail));
+  }
+
+  private Stream<PartitionFacts.OpenTransaction> open() {
+    return assessment.facts().command().open().stream()
+        .filter(each -> openTransactions.contains(each.firstOffset()));
   }
 
   /** The partitions whose ISR keeps its open transactions from ending. */
@@ -113,10 +115,15 @@ public record Target(
 
   /** Where the open records of each producer begin, the lowest offset first. */
   public List<Long> startOffsets() {
+    return startOffsetsByProducer().values().stream().sorted().toList();
+  }
+
+  public Map<Long, Long> startOffsetsByProducer() {
     Map<Long, Long> byProducer = new HashMap<>();
     EachMarker.in(findings)
         .forEach(each -> byProducer.merge(each.producerId(), startOffset(each), Math::min));
-    return Stream.concat(byProducer.values().stream(), openTransactions.stream()).sorted().toList();
+    open().forEach(each -> byProducer.merge(each.producerId(), each.firstOffset(), Math::min));
+    return byProducer;
   }
 
   /** The offset of a finding about a lost marker is that of the marker. */

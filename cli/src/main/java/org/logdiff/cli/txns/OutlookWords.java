@@ -37,7 +37,7 @@ final class OutlookWords {
             ? ""
             : ", since "
                 + Times.readable(outlook.sinceMs())
-                + (isOfThisOne(outlook) ? "" : " or earlier"))
+                + (outlook.isCurrent() ? "" : " or earlier"))
         + (ageMs == null || ageMs < 1000 ? "" : " (for at least " + Times.span(ageMs) + ")")
         + ".";
   }
@@ -52,22 +52,12 @@ final class OutlookWords {
         + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
             ? ""
             : " " + Phrases.capital(shortIsrs(outlook)) + ".")
-        + (outlook.abortsAtMs() == null || isOfThisOne(outlook)
+        + (outlook.abortsAtMs() == null || outlook.isCurrent()
             ? ""
             : " The same producer has a later transaction here, which times out at "
                 + Times.readable(outlook.abortsAtMs())
                 + ". Its marker releases the consumers, but gives these records its own outcome.")
         + pendingOffsets(outlook);
-  }
-
-  /** Whether the coordinator's times are those of this transaction. */
-  private static boolean isOfThisOne(Outlook outlook) {
-    return switch (outlook.reason()) {
-      case RUNNING, NO_TIMEOUT, NO_COORDINATOR, EPOCH_EXHAUSTED, COORDINATOR_CHANGED -> true;
-      case COORDINATOR_LATE, COORDINATOR_OFFLINE, BELOW_MIN_ISR, MIN_ISR_UNKNOWN ->
-          outlook.abortsAtMs() != null;
-      default -> false;
-    };
   }
 
   private static String pendingOffsets(Outlook outlook) {
@@ -105,7 +95,7 @@ final class OutlookWords {
                       + " here."
                   : ".");
       case BEGAN_EARLIER ->
-          "Waiting can do harm: its first records may be of an earlier transaction, whose marker was lost in a change of leader.";
+          "Waiting can do harm: its first records may be of an earlier transaction, whose marker is missing.";
       case ENDING ->
           "Waiting helps: its marker was on its way when this replica was read." + outcome(outlook);
       case BELOW_MIN_ISR -> NO + shortIsrs(outlook) + ". " + afterIsr(outlook);

@@ -24,6 +24,7 @@ import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.Timeouts;
 
 /**
  * The transactions of a broker or a cluster, for people.

@@ -25,6 +25,7 @@ import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
 import org.logdiff.cli.output.text.Symptom;
+import org.logdiff.cli.output.text.Timeouts;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The transactions of a replica for people. */
@@ -118,13 +119,19 @@ public final class TransactionsRenderer {
     return " The one at offset %d %s. If %s is the leader, %s."
         .formatted(
             stuck.get().data().firstOffset(),
-            stuck.get().waiting() == Outlook.Waiting.OVERDUE
-                ? "is overdue"
-                : stuck.get().waitsForIsr()
-                    ? "cannot end until the ISR is restored"
-                    : "will not end by itself",
+            prospect(stuck.get()),
             replica.name(),
             symptom.words());
+  }
+
+  private static String prospect(Outlook stuck) {
+    if (stuck.waiting() == Outlook.Waiting.OVERDUE) {
+      return "is overdue";
+    }
+    if (stuck.isJoined()) {
+      return "will get the outcome of its producer's later transaction";
+    }
+    return stuck.waitsForIsr() ? "cannot end until the ISR is restored" : "will not end by itself";
   }
 
   private static void replica(ListedReplica replica, Page page) throws IOException {

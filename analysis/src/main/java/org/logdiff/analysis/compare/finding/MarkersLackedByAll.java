@@ -15,13 +15,14 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
+import org.logdiff.analysis.transaction.health.Outlook;
 
 /**
  * Tells the planner which lost markers no replica can supply, as after a reassignment that has
  * copied a stuck replica to all brokers. A replica that ends before the transaction cannot supply
  * its marker either.
  */
-record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas) {
+record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas, OpenOnAll onAll) {
   /**
    * @param findings all that are about lost markers
    */
@@ -38,18 +39,26 @@ record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas) {
                         ended
                             .computeIfAbsent(transaction, any -> new ArrayList<>())
                             .addAll(each.fault().records())));
+    Map<OpenAtLogEnd, Outlook> outlooks = new HashMap<>();
+    ended
+        .keySet()
+        .forEach(
+            each -> outlooks.put(each, onAll.outlookOf(each, longest()).withMarkerElsewhere()));
     return LazyList.map(
         findings,
         each ->
             openOnAll(each)
-                .map(transaction -> mark(each, transaction, ended.get(transaction)))
+                .map(
+                    transaction ->
+                        mark(each, transaction, ended.get(transaction), outlooks.get(transaction)))
                 .orElse(each));
   }
 
   /**
    * @param ended the records of all findings about the transaction
    */
-  private Finding mark(Finding finding, OpenAtLogEnd transaction, List<OffsetRange> ended) {
+  private Finding mark(
+      Finding finding, OpenAtLogEnd transaction, List<OffsetRange> ended, Outlook outlook) {
     if (ended.stream().noneMatch(range -> range.first() == transaction.firstOffset())) {
       return finding;
     }
@@ -59,7 +68,8 @@ record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas) {
         finding
             .detail()
             .with(Fact.OPEN_ON_ALL_REPLICAS, true)
-            .with(Fact.JOINS_LATER_TRANSACTION, hasLaterData));
+            .with(Fact.JOINS_LATER_TRANSACTION, hasLaterData || outlook.isJoined())
+            .withTimeout(outlook.timeout().orElse(null)));
   }
 
   /** One stuck replica beside short copies shows nothing about the other replicas. */

@@ -112,7 +112,9 @@ public record OpenOnAll(
       }
       return Optional.empty();
     }
-    OpenDataNotes.mayHaveLostMarker(context.partition(), outlook).ifPresent(notes::add);
+    OpenDataNotes.mayHaveLostMarker(context.partition(), outlook)
+        .or(() -> OpenDataNotes.joined(context.partition(), outlook, transactions.lostOnAll()))
+        .ifPresent(notes::add);
     if (isPassed) {
       open.explainPassed(transaction);
     }
@@ -162,7 +164,7 @@ public record OpenOnAll(
                         each.firstOffset() < context.replicas().get(replica).logStartOffset()
                             && open.isOpenOnAll(each)))
         .filter(each -> !isLost(each.producerId(), 0))
-        .map(each -> answer(each, List.of(replica)).outlook())
+        .map(each -> outlookOf(each, replica))
         .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
         .filter(each -> !each.isStuck() || each.data().producerId() != oldestProducerId)
         .forEach(each -> notes.add(OpenDataNotes.belowLogStart(each)));
@@ -260,6 +262,10 @@ public record OpenOnAll(
                 each -> each.producerId() == producerId && each.event() == LifeEvent.NO_LEADER);
     return (seemsSkipped && context.cluster().leadership().hasEmptyIsr())
         || context.replicas().stream().allMatch(each -> each.fetched().isPresent());
+  }
+
+  Outlook outlookOf(OpenAtLogEnd transaction, int replica) {
+    return answer(transaction, List.of(replica)).outlook();
   }
 
   private OutlookSource.Answer answer(OpenAtLogEnd transaction, List<Integer> holders) {
@@ -402,7 +408,7 @@ public record OpenOnAll(
                   + (timeout.isEmpty()
                       ? "the next marker decides them too"
                       : "the abort at " + timeout + " would discard them too"),
-              "the data was open at a change of leader, and seems to begin before the coordinator's current transaction");
+              "the data spans a change of leader or a gap, and seems to begin before the coordinator's current transaction");
       case TOO_OLD ->
           new Prospect(
               "read_committed consumers are stuck, and waiting is unlikely to help",

@@ -85,13 +85,18 @@ public final class PartitionFindings {
             evidence.transactions().ledger(),
             evidence.transactions().losses(),
             coordinator);
+    OpenOnAll onAll =
+        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
     List<List<Finding>> all = new ArrayList<>(List.of(ofLogs(open)));
     if (diagnosis.isPresent()) {
       List<Finding> ofMarkers =
           new MarkerFindings(evidence, diagnosis.get(), coordinator, request.siblings(), notes)
               .findings(request);
       all.add(
-          losses(diagnosis.get(), new MarkersLackedByAll(open, replicas).mark(ofMarkers), isKept));
+          losses(
+              diagnosis.get(),
+              new MarkersLackedByAll(open, replicas, onAll).mark(ofMarkers),
+              isKept));
     }
 
     List<Finding> findings =
@@ -103,8 +108,6 @@ public final class PartitionFindings {
     noteLostWitnesses(findings);
     noteKeptData();
 
-    OpenOnAll onAll =
-        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
     List<Finding> lostOnAll =
         onAll.lostMarkers(notes).stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList();
     PartitionDraft draft =

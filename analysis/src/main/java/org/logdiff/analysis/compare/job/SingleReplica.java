@@ -141,6 +141,8 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     open.stream()
         .flatMap(each -> doubtsAbout(each, partition.toString(), replica))
         .forEach(questions::add);
+    open.forEach(
+        each -> OpenDataNotes.joined(partition.toString(), each, losses).ifPresent(questions::add));
     if (questions.isEmpty()
         && findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
       return Optional.empty();

@@ -9,9 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
@@ -182,7 +187,7 @@ record TransactionWords(Subject subject) {
             "Every replica lacks the transaction's own marker, and takes the producer's next marker for it. If you wrote that marker by hand, or it has the type of the lost one, consumers read the right records, and nothing is left to repair.")
         .say(
             "Otherwise save the records, and have the application write or delete their keys again. If compaction has removed records, look for them in the backup and in any earlier copy.",
-            exports())
+            exportsOfEnded())
         .say(
             "The finding ends when compaction has removed the transaction's records. Let the consumers catch up before you resume compaction. Once the keys are right, you can give the finding to --known.")
         .build();
@@ -260,49 +265,96 @@ record TransactionWords(Subject subject) {
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If all of them are deleted, either marker releases the consumers.",
             exports())
         .say(
-            "If they do, commit the transaction, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
-        .say(
             "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and otherwise kill the producer first.")
+        .say(
+            "If it runs none, commit the transaction if the records were committed, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
         .build();
   }
 
-  /** The commands that save the records of the open transactions. */
+  /**
+   * The commands that save the records of the open transactions, one file for each. A running
+   * transaction can have grown since it was read, so the offsets have no end.
+   */
   List<Command> exports() {
+    return exports(
+        "open",
+        target ->
+            target.startOffsetsByProducer().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(each -> selection(each.getKey(), each.getValue() + "..")));
+  }
 
-    return subject.targets().stream()
-        .map(
-            target ->
-                export(target)
-                    .and(LostOnAllWords.allRecordsOf(target.findings()))
-                    .and("--offsets " + target.startOffsets().get(0) + "..")
-                    .and("--out " + BrokerFiles.newFolder(target.partition()) + "/open.jsonl"))
-        .toList();
+  /** The same for records that a later marker has ended. */
+  private List<Command> exportsOfEnded() {
+    return exports(
+        "ended",
+        target -> EachMarker.in(target.findings()).stream().map(TransactionWords::recordsOf));
+  }
+
+  private static String recordsOf(Finding finding) {
+    List<OffsetRange> records = finding.fault() == null ? List.of() : finding.fault().records();
+    return selection(
+        finding.producerId(),
+        records.isEmpty()
+            ? finding.offset() + ".."
+            : records.get(0).first() + ".." + records.get(records.size() - 1).last());
+  }
+
+  private static String selection(Long producerId, String offsets) {
+    return (producerId == null ? "" : "--producer " + producerId + " ") + "--offsets " + offsets;
+  }
+
+  private List<Command> exports(String fileName, Function<Target, Stream<String>> selections) {
+    List<Command> commands = new ArrayList<>();
+    for (Target target : subject.targets()) {
+      boolean isFetched = false;
+      for (String selection : selections.apply(target).distinct().toList()) {
+        // One fetch serves all transactions of the partition.
+        Command export =
+            isFetched
+                ? andExportFetched(commands.remove(commands.size() - 1), target, sourceOf(target))
+                : export(target);
+        commands.add(
+            export.and(
+                LostOnAllWords.allRecordsOf(target.findings()),
+                selection,
+                "--out " + BrokerFiles.newFolder(target.partition()) + "/" + fileName + ".jsonl"));
+        isFetched = isFromCluster(target);
+      }
+    }
+    return commands;
   }
 
   /** The beginning of a command that exports records of a partition. */
   Command export(Target target) {
-    return subject.targets(Provision.EXPORT_FROM_CLUSTER).stream()
-            .map(Target::partition)
-            .anyMatch(target.partition()::equals)
-        ? exportFromCluster(target)
+    return isFromCluster(target)
+        ? exportFromCluster(target, sourceOf(target))
         : ClusterWords.export(target);
   }
 
   /** Whoever has compared a running cluster may have no access to a log dir, as in a pod. */
-  private static Command exportFromCluster(Target target) {
-    // Another replica may have ended the transaction, and compacted its records away.
-    return exportFromCluster(target, target.replicaOrFirst().broker().nodeId());
+  private boolean isFromCluster(Target target) {
+    return subject.targets(Provision.EXPORT_FROM_CLUSTER).stream()
+        .map(Target::partition)
+        .anyMatch(target.partition()::equals);
+  }
+
+  /** Another replica may have ended the transaction, and compacted its records away. */
+  private static int sourceOf(Target target) {
+    return target.replicaOrFirst().broker().nodeId();
   }
 
   static Command exportFromCluster(Target target, int nodeId) {
-    String partition = "-p " + Shell.word(target.partition());
-    return Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
-        .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
-        .and(
-            partition,
-            "--to \"$copies\"",
-            "&& logdiff export \"$copies\"/broker-" + nodeId,
-            partition);
+    Command fetch =
+        Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
+            .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
+            .and("-p " + Shell.word(target.partition()), "--to \"$copies\"");
+    return andExportFetched(fetch, target, nodeId);
+  }
+
+  private static Command andExportFetched(Command before, Target target, int nodeId) {
+    return before.and(
+        "&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + Shell.word(target.partition()));
   }
 
   private Command askCluster() {

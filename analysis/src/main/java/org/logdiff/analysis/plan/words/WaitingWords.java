@@ -13,7 +13,10 @@ record WaitingWords(Subject subject) {
             "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect then write them again, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
             new TransactionWords(subject).exports())
         .say(
-            "The file also has the records that other producers wrote at those offsets, which must not be sent again. Add --producer with the transaction's producer id to leave them out.")
+            "Each file has the records of one producer from the first open offset on. If that producer has committed in the meantime, send none of them again.")
+        .sayIf(
+            subject.has(Provision.RESTORE_JOB_MEANWHILE),
+            "If a running transaction is that of a stopped job that commits on a restore, as Flink does, restore the job from its latest checkpoint before the timeout.")
         .build();
   }
 
@@ -38,11 +41,11 @@ record WaitingWords(Subject subject) {
     return new AdviceBuilder(
             "Have the producer commit its later transaction in "
                 + subject.partitions()
-                + " before the timeout; if it cannot, have the saved records sent again")
+                + " before the timeout; if it cannot, have the committed records sent again")
         .say(
             "One marker will end both transactions. A COMMIT releases the old records, and an ABORT hides them although they were committed. Do not restart the producer, because that aborts its transaction. Write no marker by hand, because it would decide the later records too.")
         .say(
-            "Run logdiff again after that marker. If it was an ABORT, the report names the hidden records.")
+            "Run logdiff again after that marker. If it was an ABORT, the report names the hidden records. Send only those again, because the saved file also has the later transaction, which was never committed.")
         .build();
   }
 }

@@ -78,7 +78,10 @@ public record ComparedOpenData(List<Replica> replicas, int replica, List<Produce
         first == null ? open.producerEpoch() : first.producerEpoch(),
         open.producerEpoch(),
         new OffsetRange(open.firstOffset(), open.lastOffset()),
-        open.hasData(),
+        open.hasData()
+            ? Math.max(
+                1, data.stream().filter(this::isHere).mapToLong(ProducerEvent::recordsCount).sum())
+            : 0,
         first == null ? last : timeAt(first.firstOffset(), first.lastTimestamp()),
         last,
         markerBefore,

@@ -48,16 +48,16 @@ public record OpenData(
   public record Marker(long offset, short epoch, long timestampMs, Boolean isCommit) {}
 
   /**
-   * For a caller that only wants the {@link Outlook}, and has not counted records.
+   * For a caller that only wants the {@link Outlook}, and has not counted the waiting records.
    *
-   * @param hasRecords whether consumers can still get records of it
+   * @param records those of it that consumers can still get
    */
   public static OpenData uncounted(
       long producerId,
       short firstEpoch,
       short epoch,
       OffsetRange offsets,
-      boolean hasRecords,
+      long records,
       WriteTime first,
       WriteTime last,
       Marker markerBefore,
@@ -69,7 +69,7 @@ public record OpenData(
         epoch,
         offsets.first(),
         offsets.last(),
-        hasRecords ? 1 : 0,
+        records,
         offsets.first(),
         0,
         0,
@@ -144,6 +144,17 @@ public record OpenData(
             .distinct()
             .count()
         > 1;
+  }
+
+  /**
+   * Whether offsets are missing between two of its batches. A batch without a leader epoch is only
+   * assumed to follow a gap.
+   */
+  boolean hasGapWithin() {
+    return batches.stream()
+        .filter(each -> each.lastOffset() >= firstOffset)
+        .skip(1)
+        .anyMatch(each -> each.followsGap() && each.leaderEpoch() >= 0);
   }
 
   public boolean has(Sign sign) {

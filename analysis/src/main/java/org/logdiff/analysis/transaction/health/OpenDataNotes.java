@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -22,6 +23,33 @@ public final class OpenDataNotes {
             new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset())),
             "the data either came after its marker or lost the marker in a change of leader"
                 + outlook.testimony().afterClause()));
+  }
+
+  /**
+   * Present if the marker of a later transaction will decide the records.
+   *
+   * @param losses those of the partition, which may have asked already
+   */
+  public static Optional<NotExamined> joined(
+      String partition, Outlook outlook, List<LostOnAll> losses) {
+    OpenData data = outlook.data();
+    boolean isAsked =
+        losses.stream()
+            .anyMatch(
+                each ->
+                    each.producerId() == data.producerId()
+                        && each.isOpen()
+                        && each.question(partition).isPresent());
+    if (!outlook.isJoined() || !outlook.lostOnAll().isEmpty() || isAsked) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NotExamined(
+            null,
+            "whether the records of producer %d from offset %d get the right outcome"
+                .formatted(data.producerId(), data.firstOffset()),
+            "they begin before the coordinator's current transaction, whose marker will decide them too",
+            true));
   }
 
   /** Nobody who looks at the records can see such a transaction. But it may simply be running. */

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -20,7 +20,8 @@ import org.logdiff.format.TopicPartition;
 final class OpenDataOwners {
   private final TransactionCoordinatorLog log;
   private final OpenData data;
-  private final Supplier<Match> aligner;
+  private final OffsetRange offsets;
+  private final Function<OffsetRange, Match> aligner;
   private Match match;
 
   /**
@@ -30,16 +31,15 @@ final class OpenDataOwners {
       TransactionCoordinatorLog log, TopicPartition partition, OpenData data, boolean isLogNewer) {
     this.log = log;
     this.data = data;
-    OffsetRange offsets =
-        new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset()));
+    offsets = new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset()));
     aligner =
-        () ->
+        asked ->
             new TransactionAlignment(
                     log.sequenceOf(data.producerId(), partition),
                     batchesWith(offsets),
                     LeaderChanges.UNKNOWN,
                     isLogNewer ? offsets.last() : -1)
-                .of(offsets, () -> false);
+                .of(asked, () -> false);
   }
 
   /** Only a producer snapshot may show the data. */
@@ -55,9 +55,15 @@ final class OpenDataOwners {
 
   Match match() {
     if (match == null) {
-      match = aligner.get();
+      match = aligner.apply(offsets);
     }
     return match;
+  }
+
+  /** Whether the first record belongs to a completed transaction in every alignment. */
+  boolean isFirstComplete() {
+    Match first = aligner.apply(new OffsetRange(offsets.first(), offsets.first()));
+    return first.isComplete() && !first.mayBeLate();
   }
 
   /** Whether no transaction that the coordinator has ended can have had the data. */

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.ShortIsr;
@@ -121,12 +122,43 @@ public record Outlook(
         && data.records() > 0
         && switch (reason) {
           case RUNNING, BEGAN_EARLIER -> true;
-          case MARKER_LOST_ON_ALL_REPLICAS -> !Boolean.FALSE.equals(isCommitted);
+          case MARKER_LOST_ON_ALL_REPLICAS,
+              MARKER_MISSED,
+              CLEANER_PASSED,
+              FINISHED,
+              MAY_BE_COMMITTED,
+              MARKER_LOST_EARLIER ->
+              !Boolean.FALSE.equals(isCommitted);
           // Without a change of leader, the marker is probably just beyond the end of the copy.
           case ENDED_AFTER_COPY ->
               data.has(OpenData.Sign.MARKER_MAY_BE_LOST) && !Boolean.FALSE.equals(isCommitted);
           default -> false;
         };
+  }
+
+  /** Present if it {@linkplain #losesRecordsAtTimeout loses records}. */
+  public Optional<Detail.Timeout> timeout() {
+    return losesRecordsAtTimeout()
+        ? Optional.of(new Detail.Timeout(data.producerId(), abortsAtMs, data.records()))
+        : Optional.empty();
+  }
+
+  /** Whether the coordinator's times are those of this transaction. */
+  public boolean isCurrent() {
+    return switch (reason) {
+      case RUNNING, NO_TIMEOUT, NO_COORDINATOR, EPOCH_EXHAUSTED, COORDINATOR_CHANGED -> true;
+      case COORDINATOR_LATE, COORDINATOR_OFFLINE, BELOW_MIN_ISR, MIN_ISR_UNKNOWN ->
+          abortsAtMs != null;
+      default -> false;
+    };
+  }
+
+  /**
+   * Whether the data gets no marker of its own, but that of a later transaction, which is running.
+   */
+  public boolean isJoined() {
+    return reason == Reason.BEGAN_EARLIER
+        || (waiting() == Waiting.DOES_NOT_HELP && abortsAtMs != null && !isCurrent());
   }
 
   /** How long it is known to have been open; null if that is unknown. */
@@ -203,7 +235,7 @@ public record Outlook(
             .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
             .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
-            .with(Fact.TIMEOUT_DISCARDS_RECORDS, losesRecordsAtTimeout())
+            .withTimeout(timeout().orElse(null))
             .withShortIsrs(shortIsrs);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
     return switch (reason) {
@@ -218,7 +250,10 @@ public record Outlook(
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
           stuck
               .with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas)
-              .with(Fact.MAY_BE_COMMITTED, isCommitted == null && mayBeCommitted);
+              .with(Fact.MAY_BE_COMMITTED, isCommitted == null && mayBeCommitted)
+              .with(
+                  Fact.JOINS_LATER_TRANSACTION,
+                  isJoined() && isOnAllReplicas && isCommitted != null);
       case MARKER_LOST_ON_ALL_REPLICAS ->
           stuck
               .with(Fact.LOST_IN_LEADER_CHANGE, true)
@@ -227,7 +262,10 @@ public record Outlook(
               .with(Fact.MAY_BE_COMMITTED, isCommitted == null)
               .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null);
       case BEGAN_EARLIER ->
-          known.with(Fact.MAY_BE_COMMITTED, true).with(Fact.JOINS_LATER_TRANSACTION, true);
+          known
+              .with(Fact.MAY_BE_COMMITTED, true)
+              .with(Fact.JOINS_LATER_TRANSACTION, true)
+              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MAY_BE_COMMITTED ->
           stuck
               .with(Fact.MAY_BE_COMMITTED, true)

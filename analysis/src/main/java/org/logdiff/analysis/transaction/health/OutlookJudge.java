@@ -169,6 +169,9 @@ public final class OutlookJudge {
       if (suspected.stream().anyMatch(each -> each.completedMs() != null)) { // g
         return outlook(Reason.ENDED_AFTER_COPY, end, List.of());
       }
+      if (reason == Reason.RUNNING && beginsWithCompletedTransaction()) { // aa
+        return outlook(Reason.BEGAN_EARLIER, end, List.of());
+      }
     }
     boolean isInDoubt =
         OVER.contains(reason)
@@ -520,6 +523,18 @@ public final class OutlookJudge {
             < entry.startMs() - ClockSkew.ASSUMED_MS
         && owners.match().isComplete()
         && owners.isMarkerDue();
+  }
+
+  /**
+   * The same for only the first data, whose marker compaction or an unclean election has cost. No
+   * cleaner leaves a gap within a running transaction.
+   */
+  private boolean beginsWithCompletedTransaction() {
+    return !entry.speaksProtocol2()
+        && !data.has(Sign.DAMAGE)
+        && Math.min(data.first().timestampMs(), data.first().latestMs())
+            < entry.startMs() - ClockSkew.ASSUMED_MS
+        && (data.hasGapWithin() || (data.hasSeveralLeaders() && owners.isFirstComplete()));
   }
 
   /** Whether the first data came late, before the running transaction that will end it too. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.survey;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,8 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.plan.Action;
@@ -269,7 +273,11 @@ class TransactionSurveyTest {
     assertEquals(Reason.ENDED_AFTER_COPY, copiedEarly.reason());
     assertFalse(copiedEarly.losesRecordsAtTimeout());
     assertOutlook(
-        Reason.FINISHED, List.of(Note.KEEP_COMMITTED_TRANSACTION), broker.goesOn(100), broker);
+        Reason.FINISHED,
+        List.of(
+            Note.SAVE_OPEN_RECORDS, Note.KEEP_COMMITTED_TRANSACTION, Note.COMMIT_LATER_TRANSACTION),
+        broker.goesOn(100),
+        broker);
   }
 
   @Test
@@ -294,6 +302,60 @@ class TransactionSurveyTest {
             Note.SAVE_OPEN_RECORDS, Note.KEEP_COMMITTED_TRANSACTION, Note.COMMIT_LATER_TRANSACTION),
         broker,
         broker);
+  }
+
+  @Test
+  void joinedRecordsAreSavedFirstHoweverTheirCommitWasLost() throws IOException {
+    List<UnaryOperator<WrittenBroker>> losses =
+        List.of(WrittenBroker::outage, WrittenBroker::newLeader, WrittenBroker::gap);
+    for (UnaryOperator<WrittenBroker> loss : losses) {
+      for (int epoch : List.of(0, 1)) {
+        WrittenBroker broker = loss.apply(begun(0).decided(true, 0, 20)).goesOn(30);
+        if (epoch > 0) {
+          broker.entry(EMPTY, epoch, 80);
+        }
+        broker.entry(ONGOING, epoch, 90).data(epoch, 91).goesOn(100);
+        Detail.Timeout timeout = new Detail.Timeout(PRODUCER, WrittenBroker.ms(150), 4);
+        SurveyReport survey = survey(broker, broker);
+        ComparisonReport comparison = compare(broker);
+        assertEquals(Optional.of(timeout), survey.blocked().get(0).worst().timeout());
+        assertEquals(timeout, comparison.partitions().get(0).findings().get(0).detail().timeout());
+        assertNotEquals(Verdict.CONSISTENT, comparison.verdict());
+        for (List<ActionType> steps :
+            List.of(
+                steps(Comparison.resultOf(comparison).plan()),
+                steps(OpenTransactionResults.of(EvidenceView.shared(), survey).plan()))) {
+          assertEquals(Note.SAVE_OPEN_RECORDS, steps.get(0), steps::toString);
+          assertTrue(
+              Collections.disjoint(
+                  steps,
+                  List.of(
+                      Note.WAIT_FOR_TRANSACTION,
+                      Note.STOP_PRODUCER,
+                      Note.RELEASE_CONSUMERS,
+                      ClusterAction.ABORT_TRANSACTION,
+                      ClusterAction.COMMIT_TRANSACTION)),
+              steps::toString);
+        }
+      }
+    }
+  }
+
+  @Test
+  void oldTimestampsAndAChangeOfLeaderDoNotMakeRecordsJoined() throws IOException {
+    assertOutlook(
+        Reason.RUNNING,
+        WAIT,
+        ended(true).entry(ONGOING, 0, 90).data(0, LONG_AGO).newLeader().data(0, LONG_AGO));
+  }
+
+  @Test
+  void eachOpenTransactionIsExportedWithoutOtherProducersRecords() throws IOException {
+    WrittenBroker broker = begun(0).data(OTHER, 0, 12, 1).data(0, 13);
+    Action save =
+        OpenTransactionResults.of(EvidenceView.shared(), survey(broker)).plan().actions().get(0);
+    assertEquals(Map.of(PRODUCER, 0L), save.targets().get(0).startOffsetsByProducer());
+    assertTrue(PlanWords.of(save).toString().contains("--producer 7 --offsets 0.."));
   }
 
   @Test

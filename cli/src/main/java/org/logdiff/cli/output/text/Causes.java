@@ -102,8 +102,12 @@ public final class Causes {
     return !causes.isEmpty() && causes.get(0).urgency() != Cause.Urgency.INFO;
   }
 
-  /** Of the most urgent cause, with a space before it; empty if it has none. */
+  /** Of the most urgent cause and of any timeout, with a space before it; empty without any. */
   public String consequence() {
+    return consequenceOfFirst() + Timeouts.ofFindings(findings);
+  }
+
+  private String consequenceOfFirst() {
     if (causes.isEmpty()) {
       return "";
     }

@@ -1,0 +1,59 @@
+package org.logdiff.cli.output.text;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import org.logdiff.analysis.assess.Detail.Timeout;
+import org.logdiff.analysis.transaction.health.Outlook;
+
+/**
+ * What the coordinators' timeouts will discard, as a sentence of the headline after a space; empty
+ * if no timeout needs a step.
+ */
+public final class Timeouts {
+  private Timeouts() {}
+
+  /**
+   * @param open each transaction once for each of its partitions
+   */
+  public static String headline(Collection<Outlook> open) {
+    return sentence(
+        open.stream()
+            .filter(each -> !each.isYoung())
+            .flatMap(each -> each.timeout().stream())
+            .toList());
+  }
+
+  /** Each replica, and each lost marker, can have a finding about the same open records. */
+  static String ofFindings(List<PlacedFinding> findings) {
+    Map<Map.Entry<String, Long>, Timeout> byProducer = new HashMap<>();
+    for (PlacedFinding placed : findings) {
+      Timeout timeout = placed.finding().detail().timeout();
+      if (timeout != null) {
+        byProducer.merge(
+            Map.entry(placed.partition(), timeout.producerId()),
+            timeout,
+            BinaryOperator.maxBy(Comparator.comparingLong(Timeout::records)));
+      }
+    }
+    return sentence(byProducer.values());
+  }
+
+  private static String sentence(Collection<Timeout> timeouts) {
+    if (timeouts.isEmpty()) {
+      return "";
+    }
+    long transactions = timeouts.stream().map(Timeout::producerId).distinct().count();
+    String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
+    String records =
+        Phrases.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
+    return transactions == 1
+        ? " Unless its producer commits first, the coordinator aborts a transaction at %s, which discards %s."
+            .formatted(first, records)
+        : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
+            .formatted(transactions, first, records);
+  }
+}
