@@ -10,10 +10,10 @@ record WaitingWords(Subject subject) {
                 + subject.partitions()
                 + " now, because the abort at the timeout discards them")
         .say(
-            "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect then write them again, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
+            "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect repeat a transaction that they had not committed, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
             new TransactionWords(subject).exports())
         .say(
-            "Each file has the records of one producer from the first open offset on. If that producer has committed in the meantime, send none of them again.")
+            "Each file has the records of one producer from the first open offset on. If the transaction has ended in the meantime, the producer's later records follow, and must not be sent again.")
         .sayIf(
             subject.has(Provision.RESTORE_JOB_MEANWHILE),
             "If a running transaction is that of a stopped job that commits on a restore, as Flink does, restore the job from its latest checkpoint before the timeout.")
