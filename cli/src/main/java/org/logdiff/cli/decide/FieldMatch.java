@@ -26,6 +26,8 @@ final class FieldMatch {
   private final Function<KnownKey, KeyFields> fieldsOf;
   private final List<FieldType> types = new ArrayList<>();
   private final BitSet fieldsWithKnownValue = new BitSet();
+  private final Map<Integer, DateColumn> dateColumns = new HashMap<>();
+  private final Map<Integer, EpochUnit> units = new HashMap<>();
   private final KeyFields example;
   private long found;
 
@@ -39,6 +41,9 @@ final class FieldMatch {
     if (rows.fieldsWithoutColumn().isEmpty()) {
       findTypes(undisputed);
       count(undisputed);
+      if (found < undisputed.size() && findDates(undisputed)) {
+        count(undisputed);
+      }
     }
   }
 
@@ -103,7 +108,33 @@ final class FieldMatch {
     fields.forEach(name -> types.add(byField.getOrDefault(name, FieldType.TEXT)));
   }
 
+  /** Returns whether a column has dates, which may have another form than the key's. */
+  private boolean findDates(List<KnownKey> undisputed) throws IOException {
+    for (int i = 0; i < fields.size(); i++) {
+      if (types.get(i) == FieldType.MOMENT || types.get(i) == FieldType.NUMBER) {
+        dateColumns.put(i, new DateColumn());
+      }
+    }
+    rows.read(
+        cells ->
+            dateColumns.forEach((i, column) -> column.add(Objects.toString(cells.get(i), ""))));
+    dateColumns.values().removeIf(column -> !column.hasDates());
+    for (int i : dateColumns.keySet()) {
+      if (types.get(i) == FieldType.NUMBER) {
+        types.set(i, FieldType.MOMENT);
+        units.put(
+            i,
+            EpochUnit.of(
+                undisputed.stream()
+                    .map(key -> fieldsOf.apply(key).byName().get(fields.get(i)))
+                    .filter(Objects::nonNull)));
+      }
+    }
+    return !dateColumns.isEmpty();
+  }
+
   private void count(List<KnownKey> undisputed) throws IOException {
+    found = 0;
     Map<List<String>, Integer> wanted = new HashMap<>();
     Digests known = new Digests();
     for (KnownKey key : undisputed) {
@@ -145,7 +176,7 @@ final class FieldMatch {
     for (int i = 0; i < fields.size(); i++) {
       types
           .get(i)
-          .read(own.text(fields.get(i)))
+          .read(textOf(own, i))
           .filter(value -> ListColumn.canHold(rows.layout().file(), value))
           .ifPresent(values::add);
     }
@@ -153,17 +184,29 @@ final class FieldMatch {
         .filter(any -> values.size() == fields.size() && own.byName().size() == fields.size());
   }
 
+  private String textOf(KeyFields key, int field) {
+    String text = key.text(fields.get(field));
+    return units.containsKey(field) ? units.get(field).inIsoForm(text) : text;
+  }
+
   /** Has null for a cell that is empty, or not of its field's type. */
   List<String> valuesIn(List<String> cells) {
-    boolean isWorkbook = rows.layout().file().isWorkbook();
     return IntStream.range(0, cells.size())
-        .mapToObj(
-            i ->
-                Optional.ofNullable(cells.get(i))
-                    .filter(cell -> !cell.isEmpty())
-                    .flatMap(isWorkbook ? types.get(i)::readInWorkbook : types.get(i)::read)
-                    .orElse(null))
+        .mapToObj(i -> valueIn(cells.get(i), i).orElse(null))
         .toList();
+  }
+
+  private Optional<String> valueIn(String cell, int field) {
+    if (cell == null || cell.isEmpty()) {
+      return Optional.empty();
+    }
+    String text = dateColumns.containsKey(field) ? dateColumns.get(field).inIsoForm(cell) : cell;
+    FieldType type = types.get(field);
+    return rows.layout()
+        .file()
+        .dayZero()
+        .map(zero -> type.readInWorkbook(text, zero))
+        .orElseGet(() -> type.read(text));
   }
 
   /** Names the fields because of which no key was found; empty if no field is to blame. */
@@ -174,7 +217,7 @@ final class FieldMatch {
     }
     if (!lacking.isEmpty()) {
       return Optional.of(
-          "No single column has the name of the key's %s %s. The list needs a head, and a column for each of these fields: %s."
+          "No column, or more than one, is named after the key's %s %s. Export CSV with a header row, or one JSON object on each line, with these fields: %s."
               .formatted(
                   lacking.size() == 1 ? "field" : "fields",
                   Words.and(lacking),
@@ -185,7 +228,7 @@ final class FieldMatch {
         .mapToObj(fields::get)
         .map(
             name ->
-                "The key's field %s cannot be matched, because the list has none of its values, such as %s."
+                "The key's field %s cannot be matched, because the list has none of its values. Export them in this form: %s."
                     .formatted(name, example.text(name)))
         .reduce((one, other) -> one + " " + other);
   }

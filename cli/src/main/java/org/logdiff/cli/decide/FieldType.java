@@ -33,7 +33,7 @@ enum FieldType {
       Pattern.compile(
           "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](" + CLOCK + ") ?(?:Z|UTC|([-+]\\d\\d(?::?\\d\\d)?))?)?");
   private static final Pattern SERIAL = Pattern.compile("\\d{1,7}(\\.\\d+)?");
-  private static final LocalDateTime SERIAL_ZERO = LocalDateTime.of(1899, 12, 30, 0, 0);
+
   private static final long DAY_MS = 86_400_000;
 
   static FieldType of(JsonNode value) {
@@ -69,12 +69,14 @@ enum FieldType {
   }
 
   /** A workbook stores a date or a time as a number of days. */
-  Optional<String> readInWorkbook(String text) {
+  Optional<String> readInWorkbook(String text, LocalDate dayZero) {
     if ((this != MOMENT && this != TIME_OF_DAY) || !SERIAL.matcher(text).matches()) {
       return read(text);
     }
     LocalDateTime time =
-        SERIAL_ZERO.plus(Duration.ofMillis(Math.round(Double.parseDouble(text) * DAY_MS)));
+        dayZero
+            .atStartOfDay()
+            .plus(Duration.ofMillis(Math.round(Double.parseDouble(text) * DAY_MS)));
     return read(this == MOMENT ? time.toString() : time.toLocalTime().toString());
   }
 

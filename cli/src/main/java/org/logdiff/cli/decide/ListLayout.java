@@ -66,8 +66,7 @@ record ListLayout(TextFile file, Optional<Character> delimiter, Optional<String>
     Pattern between = Pattern.compile("[\r\n\"" + delimiter.get() + "]");
     read(
         (cells, line) -> {
-          if (cells.size() != usual
-              || cells.stream().anyMatch(cell -> cell.contains("\n") || cell.contains("\r"))) {
+          if (cells.size() != usual || cells.stream().anyMatch(cell -> mayHaveRows(cell, usual))) {
             into.accept(
                 cells.stream()
                     .flatMap(cell -> Stream.concat(Stream.of(cell), between.splitAsStream(cell)))
@@ -76,6 +75,12 @@ record ListLayout(TextFile file, Optional<Character> delimiter, Optional<String>
                 line);
           }
         });
+  }
+
+  /** The end of one row and the beginning of the next have the delimiters of a whole row. */
+  private boolean mayHaveRows(String cell, int width) {
+    return (cell.contains("\n") || cell.contains("\r"))
+        && cell.chars().filter(each -> each == delimiter.orElseThrow()).count() >= width - 1;
   }
 
   boolean maySplit(String text) {

@@ -14,9 +14,10 @@ import java.util.stream.Stream;
  * it ends with a disputed key. A last line that marks the end removes these doubts.
  */
 final class ListOrder {
-  /** A line of the owner's, or the footer of psql, sqlcmd or SQL*Plus. */
+  /** A line of the owner's, or the footer of psql, mysql, sqlcmd or SQL*Plus. */
   private static final Pattern END =
-      Pattern.compile("(?i)\"?(END|\\(?\\d+ rows?( affected| selected)?[).]?)[\",;|\\s]*");
+      Pattern.compile(
+          "(?i)\"?(END|\\(?\\d+ rows?( affected| selected| in set \\([\\w. ]+)?[).]?)[\",;|\\s]*");
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,20}");
 

@@ -11,8 +11,8 @@ final class RoughKeys {
   private static final Pattern FRAGILE =
       Pattern.compile("\\.0+$|(?<!\\d)0+|[^\\p{L}\\p{N}](?!\\d)|(?<!\\d)[^\\p{L}\\p{N}]|,");
 
-  /** The colour codes of a terminal, and the tags of a web page. */
-  private static final Pattern MARKUP = Pattern.compile("\\e\\[[\\d;]*[mK]|</?[a-z]+>");
+  /** The colour codes of a terminal, and the tags and entities of a web page. */
+  private static final Pattern MARKUP = Pattern.compile("\\e\\[[\\d;]*[mK]|</?[a-z]+>|&[a-z]+;");
 
   private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
   private static final Pattern ENDS = Pattern.compile("^[0'\"]+|[='\",]+$");

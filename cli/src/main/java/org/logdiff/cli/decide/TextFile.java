@@ -11,8 +11,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -26,8 +28,10 @@ import org.logdiff.cli.file.InputText;
  *
  * @param content the file itself, or a workbook's cells as CSV
  * @param hiddenRows how many rows with content a workbook hides
+ * @param dayZero the day from which a workbook counts its dates; empty for other files
  */
-record TextFile(Path path, Path content, Charset charset, long hiddenRows) {
+record TextFile(
+    Path path, Path content, Charset charset, long hiddenRows, Optional<LocalDate> dayZero) {
   private static final int START_CHARS = 1 << 16;
 
   /** Takes a row's cells, and the number of its last line. */
@@ -43,7 +47,7 @@ record TextFile(Path path, Path content, Charset charset, long hiddenRows) {
     try (InputStream in = Files.newInputStream(path)) {
       start = in.readNBytes(8);
     }
-    TextFile file = new TextFile(path, path, InputText.unicodeOf(start), 0);
+    TextFile file = new TextFile(path, path, InputText.unicodeOf(start), 0, Optional.empty());
     if (InputText.isOfficeDocument(start) || file.start().indexOf('\0') >= 0) {
       throw new BadInput(
           path + " is not plain text. In a spreadsheet, save it as CSV in UTF-8, or as .xlsx.");
@@ -52,12 +56,8 @@ record TextFile(Path path, Path content, Charset charset, long hiddenRows) {
       strict.transferTo(Writer.nullWriter());
       return file;
     } catch (CharacterCodingException e) {
-      return new TextFile(path, path, InputText.LEGACY, 0);
+      return new TextFile(path, path, InputText.LEGACY, 0, Optional.empty());
     }
-  }
-
-  boolean isWorkbook() {
-    return !path.equals(content);
   }
 
   /** Otherwise the code page is a guess, and only ASCII is certain. */

@@ -9,11 +9,13 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.dhatim.fastexcel.reader.Cell;
@@ -30,9 +32,12 @@ final class Workbook {
   private static final int MOST_ROWS = 1 << 20;
   private static final MathContext EXACT_DIGITS = new MathContext(15);
   private static final int LARGEST_SCALE = 30;
+  private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
+  private static final LocalDate DAY_ZERO_OF_1904 = LocalDate.of(1904, 1, 1);
 
   private final Path file;
   private final Path scratch;
+  private LocalDate dayZero;
 
   private Workbook(Path file, Path scratch) {
     this.file = file;
@@ -70,6 +75,7 @@ final class Workbook {
   private List<TextFile> answers() throws IOException {
     checkSize(UnpackedSize.of(file, MOST_UNPACKED_BYTES));
     try (ReadableWorkbook workbook = new ReadableWorkbook(file.toFile())) {
+      dayZero = workbook.isDate1904() ? DAY_ZERO_OF_1904 : DAY_ZERO;
       List<TextFile> tables = new ArrayList<>();
       List<Sheet> others = new ArrayList<>();
       for (Sheet sheet : workbook.getSheets().toList()) {
@@ -143,7 +149,7 @@ final class Workbook {
         }
       }
     }
-    return new TextFile(file, csv, UTF_8, hiddenRows);
+    return new TextFile(file, csv, UTF_8, hiddenRows, Optional.of(dayZero));
   }
 
   private static BitSet columnsWithContent(Sheet sheet, int mostRows) throws IOException {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.format.Bytes;
@@ -119,6 +123,56 @@ class StructuredKeysTest {
   }
 
   @Test
+  void datesMayHaveALocalForm() throws IOException {
+    save(StructuredKeysTest::key);
+    for (String form :
+        List.of(
+            "$1.02.2026",
+            "2/$1/2026 0:00",
+            "$1/02/2026",
+            "2026/2/$1",
+            "$1-FEB-2026",
+            "\"February $1, 2026\"")) {
+      assertSays(topic.answer(0, csv().replaceAll("2026-02-(..)", form)), BOTH_DECIDED);
+    }
+    assertSays(
+        topic.answer(1, csv().replaceAll("2026-02-(..)", "$1-FEB-26")),
+        "Export them in this form: 2026-02-1");
+  }
+
+  @Test
+  void theOrderOfDayAndMonthIsNotGuessed() throws IOException {
+    IntUnaryOperator day = id -> id < KEPT ? id + 1 : 1;
+    save(id -> "{\"day\":\"2026-0%d-0%d\"}".formatted(id + 1, day.applyAsInt(id)));
+    assertSays(
+        topic.answer(1, list("day", id -> day.applyAsInt(id) + "/" + (id + 1) + "/2026")),
+        "field day cannot be matched");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 86_400, 86_400_000, 86_400_000_000L, 86_400_000_000_000L})
+  void withoutASchemaANumberMayBeADate(long perDay) throws IOException {
+    save(id -> "{\"id\":1,\"day\":%d}".formatted((20_500 + id) * perDay));
+    assertSays(
+        topic.answer(0, list("id,day", id -> "1," + LocalDate.ofEpochDay(20_500 + id))),
+        BOTH_DECIDED);
+    assertSays(
+        topic.answer(1, list("id,day", id -> "1," + LocalDate.ofEpochDay(20_501 + id))),
+        "lacks 1 of 7");
+  }
+
+  @Test
+  void aTextOfSeveralLinesIsDoubtedOnlyIfItCanHideARow() throws IOException {
+    save(id -> "{\"order\":%d,\"line\":%d}".formatted(id / 3, id % 3));
+    String list = list("order,note,line", id -> id / 3 + ",\"Desk,\noak\"," + id % 3);
+    assertSays(topic.answer(0, list), BOTH_DECIDED);
+    assertSays(topic.answer(0, list.replace("END", "8 rows in set (0.01 sec)")), BOTH_DECIDED);
+    assertSays(
+        topic.answer(0, list.replace("END", "2,\"Desk,2\n9,oak\",9\nEND")),
+        "It cannot decide 1 key");
+  }
+
+  @Test
   void aRowThatCannotBeReadNeverDeletesItsKey() throws IOException {
     save(StructuredKeysTest::key);
     String kept = String.join(",", row(KEPT));
@@ -127,6 +181,7 @@ class StructuredKeysTest {
             kept.replace("2026-02-17", "17.02.2026"),
             kept.replace("7,S", "7E+00,S"),
             kept.replace("S-7", "s-7"),
+            kept.replace("S-7", "<b>S-7</b>&nbsp;"),
             kept.replace("12.50", "12,50"),
             kept.replace("12.50", "####"),
             kept.replace("S-7", ""),
@@ -199,6 +254,29 @@ class StructuredKeysTest {
         list("line,id", id -> (1 - id % 2) + "," + (id + 1)));
   }
 
+  @Test
+  void anAvroKeyHasUnionsDecimalsAndTimestamps() throws IOException {
+    save(id -> "\0\0\0\0\1\2\2" + (char) (10 * id) + "\24");
+    assertDecidedWith(
+        "1.avsc",
+        """
+    {"type":"record","name":"Key","fields":[
+    {"name":"price","type":["null",{"type":"bytes","logicalType":"decimal","precision":4,"scale":2}]},
+    {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}}]}""",
+        list("At;Price", id -> "1970-01-01 01:00:00.01+01;0." + id));
+  }
+
+  @Test
+  void aProtobufKeyHasLongsTimestampsAndDays() throws IOException {
+    save(id -> "\0\0\0\0\1\0\10" + (char) (id + 1) + "\22\2\10\74\30\2");
+    assertDecidedWith(
+        "1.proto",
+        """
+    syntax = "proto3"; import "google/protobuf/timestamp.proto";
+    message Key { int64 order_id = 1; google.protobuf.Timestamp at = 2; int32 day = 3; }""",
+        list("at,day,ORDER_ID", id -> "1970-01-01 00:01:00,1970-01-03," + (id + 1) + ".0"));
+  }
+
   private void assertDecidedWith(String name, String schema, String list) throws IOException {
     assertSays(
         topic.step(
@@ -229,6 +307,11 @@ class StructuredKeysTest {
                         + "</row>",
                     "<row r=\"20\">" + text.formatted("A20", "END") + "</row>"));
     assertSays(topic.answer(0, "foo.xlsx", workbook(rows, 0)), BOTH_DECIDED);
+    String since1904 =
+        Pattern.compile("460\\d\\d")
+            .matcher(rows)
+            .replaceAll(day -> "" + (Integer.parseInt(day.group()) - 1462));
+    assertSays(topic.answer(0, "foo.xlsx", workbook(since1904, 0, true)), BOTH_DECIDED);
     assertSays(
         topic.answer(1, "foo.xlsx", workbook(rows.replace("r=\"9\"", "r=\"9\" hidden=\"1\""), 0)),
         "1 hidden row",
@@ -243,14 +326,18 @@ class StructuredKeysTest {
   }
 
   private static byte[] workbook(String rows, int paddingMib) throws IOException {
+    return workbook(rows, paddingMib, false);
+  }
+
+  private static byte[] workbook(String rows, int paddingMib, boolean isOf1904) throws IOException {
     String relationships = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     Map<String, String> parts =
         Map.of(
             "[Content_Types].xml",
             "<Types><Override PartName=\"/xl/workbook.xml\" ContentType=\"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml\"/></Types>",
             "xl/workbook.xml",
-            "<workbook xmlns:r=\"%s\"><sheets><sheet name=\"keys\" sheetId=\"1\" r:id=\"one\"/></sheets></workbook>"
-                .formatted(relationships),
+            "<workbook xmlns:r=\"%s\"><workbookPr date1904=\"%s\"/><sheets><sheet name=\"keys\" sheetId=\"1\" r:id=\"one\"/></sheets></workbook>"
+                .formatted(relationships, isOf1904),
             "xl/_rels/workbook.xml.rels",
             "<Relationships><Relationship Id=\"one\" Type=\"%s/worksheet\" Target=\"one.xml\"/></Relationships>"
                 .formatted(relationships),
