@@ -413,14 +413,22 @@ class LauncherIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"foo-0,false", "__transaction_state-7,true"})
-  void largeInternalTopicsGetTheSecondCompiler(String partition, boolean isUsed) throws Exception {
-    Path directory = Files.createDirectories(folder.resolve("logs").resolve(partition));
-    Files.write(directory.resolve("0".repeat(20) + ".index"), new byte[8]);
+  @CsvSource({
+    "foo-0,1,false",
+    "__transaction_state-7,1,true",
+    "__consumer_offsets-7,1,true",
+    "__consumer_offsets-7,3,false"
+  })
+  void largeInternalTopicsGetTheSecondCompiler(String partition, int replicas, boolean isUsed)
+      throws Exception {
+    Path logs = folder.resolve("logs");
     for (int segment = 0; segment < 13; segment++) {
+      Path directory =
+          Files.createDirectories(logs.resolve("kafka" + segment % replicas).resolve(partition));
+      Files.write(directory.resolve("0".repeat(20) + ".index"), new byte[8]);
       Files.write(directory.resolve("%020d.log".formatted(segment)), new byte[10 << 20]);
     }
-    assertEquals(isUsed, usesSecondCompiler(directory.getParent().toString(), "-p", "foo-0"));
+    assertEquals(isUsed, usesSecondCompiler(logs.toString(), "-p", "foo-0"));
   }
 
   @Test
