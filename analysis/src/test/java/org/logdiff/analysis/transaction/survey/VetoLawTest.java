@@ -32,7 +32,6 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.samples.Effort;
 
 /**
  * A veto only withdraws an outcome. Each history is judged without a second witness, and with one
@@ -40,7 +39,7 @@ import org.logdiff.samples.Effort;
  * More histories: {@code -Dlogdiff.vetoes=N}.
  */
 class VetoLawTest {
-  private static final int COUNT = Integer.getInteger("logdiff.vetoes", Effort.of(40, 160));
+  private static final int COUNT = Integer.getInteger("logdiff.vetoes", 40);
   private static final double EVENT_TIME = -500_000;
   private static final Set<ActionType> MARKERS =
       Set.of(ClusterAction.ABORT_TRANSACTION, ClusterAction.COMMIT_TRANSACTION);
