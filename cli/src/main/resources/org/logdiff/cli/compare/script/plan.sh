@@ -216,7 +216,11 @@ finish_rounds() {
   fi
   if has_changes; then
     say
-    say 'Undoing the changes of earlier rounds.'
+    if "$acts"; then
+      say 'Undoing the changes of earlier rounds.'
+    else
+      say 'It would end by undoing what earlier runs have paused or moved.'
+    fi
     check_compared
   fi
   if "$acts"; then undo_changes "$work/topics"; fi

@@ -113,6 +113,7 @@ class MistakesTest {
                 ? drawn.table(drawn.live::contains)
                 : String.join("\n", drawn.live) + "\nEND\n";
         changeRows();
+        drawn.tools.run("script", "", SERVER).ends(0, "It would end by undoing").never("Undoing");
         String said = drawn.answer(answer, "").ends(0).said();
         assertFalse(MistakesTrial.WARNING.matcher(said).find(), "seed " + seed + ": " + said);
         assertTrue(drawn.isRight(), said);
