@@ -80,7 +80,8 @@ public final class MistakesTrial {
       try (Stage stage = new Stage(cluster, new Truth())) {
         stage.awaitCluster();
         TwoCauses topics = new TwoCauses(stage, chosen);
-        topics.provoke();
+        // After both causes no key has a proposal, so even a true answer needs an approval.
+        topics.provoke(Set.of("changing"));
         MistakesTrial trial = new MistakesTrial(work, stage, secured, topics);
         for (String name : chosen.keySet()) {
           trial.run(name);
@@ -134,7 +135,7 @@ public final class MistakesTrial {
   /** Rows are created, changed and deleted before each export and after it. */
   private void giveTrueAnswers() throws Exception {
     tools.start("bash plan.sh --execute").ends(1, "without the answer");
-    topics.write(topic, TwoCauses.liveDisputed(), "created again");
+
     Random random = new Random(1);
     int quiet = 0;
     for (int i = 1; i <= TRUE_ANSWERS; i++) {

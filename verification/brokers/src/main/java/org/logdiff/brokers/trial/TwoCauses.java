@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -90,7 +91,10 @@ final class TwoCauses {
         .flatMap(batch -> batch.records().stream());
   }
 
-  void provoke() throws Exception {
+  /**
+   * @param spared the topics that lose no value, although their logs cannot prove that
+   */
+  void provoke(Set<String> spared) throws Exception {
     Set<String> topics = deletedKeysByTopic.keySet();
     for (String topic : topics) {
       stage.createTopic(topic, 1, Stage.compacted());
@@ -111,11 +115,13 @@ final class TwoCauses {
       write(topic, List.of("2"), "value");
     }
     stage.stop(2);
-    for (String topic : topics) {
+    Set<String> losing = new TreeSet<>(topics);
+    losing.removeAll(spared);
+    for (String topic : losing) {
       send(topic, liveDisputed(), "truncated");
     }
     cleanAway(
-        topics,
+        losing,
         entry -> liveDisputed().contains(entry.key()) && !entry.value().equals("truncated"),
         1,
         3);
