@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.model.History;
@@ -91,5 +94,29 @@ class PlannedStopsTest {
                         (number, history) ->
                             isrs.put(topic.name() + "-" + number, history.last().isr())));
     return isrs;
+  }
+
+  @Test
+  void theMetadataLogNamesTheControllers() {
+    assertEquals(
+        1,
+        ClusterIsrs.read(
+                EvidenceView.shared(),
+                List.of(List.of(Samples.directory().resolveSibling("metadata").resolve("4.4.0"))),
+                GivenConfig.NONE)
+            .controllers()
+            .size());
+  }
+
+  @Test
+  void onlyTheSecondOfThreeCombinedNodesTakesTheMajority() {
+    List<ClusterIsrs.Isr> isrs = List.of(new ClusterIsrs.Isr("foo", 0, List.of(1, 3, 4), 2));
+    ClusterIsrs allUp = new ClusterIsrs(isrs, Set.of(1, 2, 3), List.of());
+    ClusterIsrs oneDown = new ClusterIsrs(isrs, Set.of(1, 2, 3), List.of(2));
+
+    assertFalse(allUp.losesQuorumByStopOf(List.of(3)));
+    assertTrue(allUp.losesQuorumByStopOf(List.of(2, 3)));
+    assertTrue(oneDown.losesQuorumByStopOf(List.of(3)));
+    assertFalse(oneDown.losesQuorumByStopOf(List.of(2, 4)));
   }
 }

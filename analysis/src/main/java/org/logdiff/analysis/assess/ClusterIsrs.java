@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.logdiff.analysis.config.GivenConfig;
@@ -23,9 +24,13 @@ import org.logdiff.format.privacy.Shown;
 /**
  * The ISRs of all partitions that the evidence knows, also of those that a run has not selected.
  * They show what the stop of a broker costs.
+ *
+ * @param controllers node ids; empty if unknown
+ * @param fencedControllers those that are also brokers, and are fenced as such
  */
-public record ClusterIsrs(List<Isr> partitions) {
-  public static final ClusterIsrs UNKNOWN = new ClusterIsrs(List.of());
+public record ClusterIsrs(
+    List<Isr> partitions, Set<Integer> controllers, List<Integer> fencedControllers) {
+  public static final ClusterIsrs UNKNOWN = new ClusterIsrs(List.of(), Set.of(), List.of());
 
   /** What a stop does to a partition, the worst first. */
   public enum Harm {
@@ -92,7 +97,15 @@ public record ClusterIsrs(List<Isr> partitions) {
     }
     // The order of the true names would give hidden ones away.
     isrs.sort(Comparator.comparing(Isr::shownTopic));
-    return new ClusterIsrs(List.copyOf(isrs));
+    Set<Integer> controllers =
+        given.quorumVoters().isEmpty() ? metadata.controllers() : given.quorumVoters();
+    return new ClusterIsrs(
+        List.copyOf(isrs),
+        controllers,
+        controllers.stream()
+            .filter(node -> !metadata.brokerEvents(node).isEmpty() && !metadata.isActive(node))
+            .sorted()
+            .toList());
   }
 
   /** The partitions that refuse writes with acks=all while some brokers are all stopped. */
@@ -103,5 +116,15 @@ public record ClusterIsrs(List<Isr> partitions) {
           .ifPresent(harm -> harmed.computeIfAbsent(harm, any -> new ArrayList<>()).add(isr));
     }
     return harmed;
+  }
+
+  /** Whether a stop takes the controllers' majority away while other brokers still need it. */
+  public boolean losesQuorumByStopOf(Collection<Integer> nodeIds) {
+    List<Integer> running =
+        controllers.stream().filter(node -> !fencedControllers.contains(node)).toList();
+    long left = running.stream().filter(node -> !nodeIds.contains(node)).count();
+    return 2 * running.size() > controllers.size()
+        && 2 * left <= controllers.size()
+        && partitions.stream().anyMatch(isr -> !nodeIds.containsAll(isr.nodeIds));
   }
 }

@@ -11,10 +11,19 @@ import org.logdiff.analysis.assess.ClusterIsrs;
  * running now.
  *
  * @param nodeIds empty if the evidence does not show them
+ * @param fencedControllers the other combined nodes that are down
  */
-public record Stop(List<Integer> nodeIds, Map<ClusterIsrs.Harm, List<ClusterIsrs.Isr>> harmed) {
+public record Stop(
+    List<Integer> nodeIds,
+    Map<ClusterIsrs.Harm, List<ClusterIsrs.Isr>> harmed,
+    boolean losesQuorum,
+    List<Integer> fencedControllers) {
   static Stop of(Stream<Integer> nodeIds, ClusterIsrs isrs) {
     List<Integer> known = nodeIds.filter(Objects::nonNull).distinct().sorted().toList();
-    return new Stop(known, isrs.harmedByStopOf(known));
+    return new Stop(
+        known,
+        isrs.harmedByStopOf(known),
+        isrs.losesQuorumByStopOf(known),
+        isrs.fencedControllers().stream().filter(node -> !known.contains(node)).toList());
   }
 }

@@ -55,6 +55,7 @@ public final class ClusterMetadataLog {
   private final long lastRecordMs;
   private final long endOffset;
   private final List<Long> controllerChanges;
+  private final Set<Integer> controllers;
   private final long firstKRaftBrokerOffset;
   private final Predicate<String> hasWholeHistory;
 
@@ -79,6 +80,7 @@ public final class ClusterMetadataLog {
         replay.map(r -> r.state().firstKRaftBrokerOffset()).orElse(Long.MAX_VALUE);
     this.readFrom = replay.map(MetadataReplay::logDir);
     this.controllerChanges = replay.map(MetadataReplay::controllerChanges).orElse(List.of());
+    this.controllers = replay.map(MetadataReplay::controllers).orElse(Set.of());
     this.endOffset = replay.map(MetadataReplay::nextOffset).orElse(-1L);
     this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
@@ -513,5 +515,14 @@ public final class ClusterMetadataLog {
   @Internal
   public long endOffset() {
     return endOffset;
+  }
+
+  /**
+   * The node ids of the registered controllers. They register from metadata.version 3.7 on
+   * (KIP-919).
+   */
+  @Internal
+  public Set<Integer> controllers() {
+    return controllers;
   }
 }

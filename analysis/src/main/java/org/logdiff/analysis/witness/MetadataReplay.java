@@ -3,12 +3,15 @@ package org.logdiff.analysis.witness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -18,6 +21,9 @@ import org.logdiff.format.internal.MetadataRecordType;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.message.MessageReading;
+import org.logdiff.format.message.MessageValue;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -46,7 +52,13 @@ final class MetadataReplay implements RecordVisitor {
           MetadataRecordType.END_TRANSACTION_RECORD,
           MetadataRecordType.ABORT_TRANSACTION_RECORD);
 
+  private static final Set<MetadataRecordType> OF_CONTROLLERS =
+      EnumSet.of(
+          MetadataRecordType.REGISTER_CONTROLLER_RECORD,
+          MetadataRecordType.UNREGISTER_CONTROLLER_RECORD);
+
   private final Path logDir;
+  private final Set<Integer> controllers = new HashSet<>();
   private final MetadataState state;
   private final long changeLimit;
   private final List<Held> held = new ArrayList<>();
@@ -174,6 +186,11 @@ final class MetadataReplay implements RecordVisitor {
       return;
     }
     take(decoded.get().body(), point(batch, record));
+    decoded
+        .get()
+        .type()
+        .filter(OF_CONTROLLERS::contains)
+        .ifPresent(type -> takeController(type, record));
     if (!isSnapshot) {
       controllerEpochs.putIfAbsent(batch.partitionLeaderEpoch(), record.offset());
     }
@@ -214,6 +231,26 @@ final class MetadataReplay implements RecordVisitor {
         state.apply(body, at);
       }
     }
+  }
+
+  private void takeController(MetadataRecordType type, RecordCursor record) {
+    Bytes value = Bytes.copyOf(record.array(), record.valueAt(), record.valueLength());
+    if (InternalTopic.CLUSTER_METADATA
+                .read(Optional.empty(), Optional.of(value))
+                .value()
+                .orElse(null)
+            instanceof MessageReading.Read read
+        && read.fields().field("controllerId").orElse(null) instanceof MessageValue.Whole id) {
+      if (type == MetadataRecordType.REGISTER_CONTROLLER_RECORD) {
+        controllers.add((int) id.value());
+      } else {
+        controllers.remove((int) id.value());
+      }
+    }
+  }
+
+  Set<Integer> controllers() {
+    return Set.copyOf(controllers);
   }
 
   private void endTransaction() {

@@ -24,12 +24,26 @@ record StopWords(Stop stop) {
 
   /** Whole sentences that come before the stop. */
   String warning() {
-    return harm() + "If a broker that this step needs stopped is running, first " + LIVE_CHECK;
+    return quorum()
+        + harm()
+        + "If a broker that this step needs stopped is running, first "
+        + LIVE_CHECK;
   }
 
   /** The same after an instruction that may end in a restart. */
   String restartWarning() {
-    return harm() + "Before the restart, " + LIVE_CHECK;
+    return quorum() + harm() + "Before the restart, " + LIVE_CHECK;
+  }
+
+  private String quorum() {
+    return !stop.losesQuorum()
+        ? ""
+        : "This stop takes the majority of the KRaft controllers away. No leader is elected and no ISR shrinks without that majority, so any partition of a stopped broker can fail. "
+            + (stop.fencedControllers().isEmpty()
+                ? ""
+                : "First bring back "
+                    + ShortIsr.brokers(stop.fencedControllers())
+                    + ", if this plan and logdiff start allow that. ");
   }
 
   private String harm() {
