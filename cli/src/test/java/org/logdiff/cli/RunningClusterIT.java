@@ -160,6 +160,52 @@ class RunningClusterIT {
 
   @Test
   @Timeout(600)
+  void aCrashedLeaderFetchesItsLostEndOfATopicThatIsNotCompared() throws Exception {
+    start();
+    Map<String, Object> client = Map.of("bootstrap.servers", address, "enable.idempotence", false);
+    Path crashed = folder.resolve("kafka2");
+    Path metadata = crashed.resolve("__cluster_metadata-0/00000000000000000000.log");
+    try (Admin admin = Admin.create(client);
+        KafkaProducer<String, String> producer =
+            new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+      while (admin.describeCluster().nodes().get().size() < 2) {
+        Thread.sleep(100);
+      }
+      admin
+          .createTopics(
+              List.of(
+                  new NewTopic("plain", Map.of(0, List.of(2, 1))),
+                  new NewTopic("foo", Map.of(0, List.of(1, 2)))
+                      .configs(Map.of("cleanup.policy", "compact"))))
+          .all()
+          .get();
+      while (!Files.exists(crashed.resolve("plain-0")) || !Files.exists(crashed.resolve("foo-0"))) {
+        Thread.sleep(100);
+      }
+      Path log = crashed.resolve("plain-0/00000000000000000000.log");
+      producer.send(new ProducerRecord<>("plain", "flushed")).get();
+      byte[] flushed = Files.readAllBytes(log);
+      producer.send(new ProducerRecord<>("plain", "lost")).get();
+      byte[] beforeStop = Files.readAllBytes(metadata);
+      servers.remove(1).shutdown();
+      while (admin.describeCluster().nodes().get().size() > 1) {
+        Thread.sleep(100);
+      }
+      Files.write(log, flushed);
+      Files.write(metadata, beforeStop);
+    }
+    Files.delete(crashed.resolve(".kafka_cleanshutdown"));
+    Files.writeString(
+        crashed.resolve("recovery-point-offset-checkpoint"), "0\n2\nfoo 0 0\nplain 0 0\n");
+
+    Answer start = fetch("start", crashed.toString());
+
+    assertFalse(start.text.contains("DO NOT START") || start.text.contains("fit both"), start.text);
+    OldCluster.assertSays(start.text, "plain-0", "give their log dirs with --beside");
+  }
+
+  @Test
+  @Timeout(600)
   void theOnlyEligibleReplicaMustNotStartWithAnEmptyDisk() throws Exception {
     start();
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {

@@ -82,7 +82,7 @@ final class PartitionLister {
     if (selected.size() < named.size()) {
       omissions.add(
           "the topics that are not compacted",
-          "their replicas can lack transaction markers or the beginning of the log too; name them with --topic",
+          "their replicas can lack transaction markers or the beginning of the log too; name them with --topic, or for logdiff start give log dirs with --beside",
           false);
     }
     if (withSizes) {

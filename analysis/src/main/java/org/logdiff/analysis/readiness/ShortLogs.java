@@ -213,8 +213,18 @@ final class ShortLogs {
     }
     return state.stream()
         .flatMap(last -> eligible(last).stream())
-        .filter(id -> others.stream().noneMatch(other -> other.nodeId().equals(Optional.of(id))))
+        .filter(
+            id ->
+                others.stream()
+                    .noneMatch(
+                        other ->
+                            other.nodeId().equals(Optional.of(id)) && showsLogOf(other, partition)))
         .findFirst()
         .map(id -> "the metadata shows that broker " + id + " is in the ISR or the ELR");
+  }
+
+  /** A fetch leaves out the topics that were not selected. */
+  private boolean showsLogOf(BrokerLogDirs broker, TopicPartition partition) {
+    return broker.inUse(partition).isPresent() || !FetchManifest.isIn(view, broker.first());
   }
 }

@@ -11,7 +11,8 @@ import org.logdiff.format.layout.LogDirectory;
  * @param fromMs the earlier of the times of the broker's metadata log and its high watermark
  *     checkpoint; -1 if the copy has not kept the files' times
  * @param untilMs the later of those times
- * @param isActive whether the latest metadata log has the broker as unfenced, or does not know it
+ * @param isActive whether the latest metadata log has the broker as unfenced, or does not know it,
+ *     and no running cluster contradicts that
  * @param hasStartedSince whether the broker has registered again after its own metadata log ends
  */
 public record BrokerCopy(

@@ -82,7 +82,7 @@ public final class StartRenderer {
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
     NotExaminedLines gaps =
-        new NotExaminedLines(
+        NotExaminedLines.ofStart(
             report.notExamined().stream()
                 .filter(note -> !note.has(NotExamined.Cause.MARKER_MAY_BE_SKIPPED))
                 .toList());
@@ -187,6 +187,7 @@ public final class StartRenderer {
         brokers.stream()
             .anyMatch(broker -> shutdown(broker, report).equals(Optional.of("unclean")));
     List<String> sentences = new ArrayList<>(List.of(agreement(report)));
+    sentences.addAll(gaps.unfetchedTopics());
     sentences.add("Nothing was started." + (isUnclean ? " There was an unclean shutdown." : ""));
     if (longest.estimatedMs() >= NOTICED_MS) {
       sentences.add(

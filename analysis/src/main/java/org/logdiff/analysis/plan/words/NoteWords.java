@@ -36,7 +36,7 @@ record NoteWords(Subject subject) {
               "No given metadata log ends with these brokers fenced. The logs of running brokers end at different offsets only because they were copied at different moments. Compare a running cluster with --bootstrap-server. If only some brokers are down, run logdiff start on their log dirs with that option.");
       case ASK_CONTROLLERS ->
           note(
-              "On KRaft, repeat this command with --bootstrap-controller HOST:PORT, and follow that answer",
+              "On KRaft, repeat this command with all controllers in --bootstrap-controller HOST:PORT,HOST:PORT, and follow that answer",
               "A leader that stops often keeps a last batch that was never acknowledged. The metadata log shows whether the election was clean, and the truncation then loses no committed record. Go on here only if you cannot reach a controller.");
       case SIMULATE_ALL_STARTS ->
           new AdviceBuilder(

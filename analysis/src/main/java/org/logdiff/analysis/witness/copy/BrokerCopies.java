@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.replica.LogDir;
@@ -164,7 +165,7 @@ public final class BrokerCopies {
                 settled(
                     new ReplicaSource(
                         "",
-                        read.computeIfAbsent(listing.path(), any -> LogDir.readQuietly(listing)),
+                        filesOf(listing),
                         listing.path().resolve(partition.toString()),
                         partition)))
         .toList();
@@ -244,17 +245,42 @@ public final class BrokerCopies {
     ClusterMetadataLog latest = metadata.get();
     return byHeartbeats.computeIfAbsent(
         nodeId,
-        any ->
-            new Heartbeats(
-                    nodeId,
-                    metadataEndOf(nodeId),
-                    logDirsOf(nodeId).stream()
-                        .flatMap(each -> FileWatch.checkpointIn(each).stream())
-                        .mapToLong(DirectoryEntry::lastModifiedMs)
-                        .max()
-                        .orElse(-1),
-                    latest)
-                .copy());
+        any -> {
+          long checkpointMs =
+              logDirsOf(nodeId).stream()
+                  .flatMap(each -> FileWatch.checkpointIn(each).stream())
+                  .mapToLong(DirectoryEntry::lastModifiedMs)
+                  .max()
+                  .orElse(-1);
+          return new Heartbeats(
+                  nodeId,
+                  metadataEndOf(nodeId),
+                  checkpointMs,
+                  latest,
+                  isReportedDown(nodeId, checkpointMs))
+              .copy();
+        });
+  }
+
+  /**
+   * A dead broker's own metadata log has it as unfenced for ever, but fetched replicas come with
+   * their ISRs.
+   */
+  private boolean isReportedDown(int nodeId, long sinceMs) {
+    List<FetchManifest.Partition> assigned =
+        logDirs.values().stream()
+            .flatMap(List::stream)
+            .filter(listing -> FetchManifest.isIn(view, listing.path()))
+            .flatMap(listing -> filesOf(listing).fetched().stream())
+            .flatMap(manifest -> manifest.partitions().values().stream())
+            .filter(each -> each.describedAtMs() > sinceMs && each.replicas().contains(nodeId))
+            .toList();
+    return !assigned.isEmpty()
+        && assigned.stream().noneMatch(each -> each.leader() >= 0 && each.isr().contains(nodeId));
+  }
+
+  private LogDir filesOf(LogDirectory listing) {
+    return read.computeIfAbsent(listing.path(), path -> LogDir.readQuietly(listing));
   }
 
   /** Where the broker's own metadata log ends, which shows what it knew when it was copied. */

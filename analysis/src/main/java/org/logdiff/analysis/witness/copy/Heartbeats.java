@@ -14,8 +14,14 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
  *
  * @param own the end of the broker's copy of that log
  * @param checkpointMs when the broker wrote its high watermarks; -1 without that file
+ * @param isReportedDown whether a running cluster has had the broker in no ISR since then
  */
-record Heartbeats(int nodeId, MetadataLogEnd own, long checkpointMs, ClusterMetadataLog latest) {
+record Heartbeats(
+    int nodeId,
+    MetadataLogEnd own,
+    long checkpointMs,
+    ClusterMetadataLog latest,
+    boolean isReportedDown) {
   /**
    * Above the defaults of broker.session.timeout.ms (9 s) and the checkpoint interval (5 s)
    * together.
@@ -40,7 +46,7 @@ record Heartbeats(int nodeId, MetadataLogEnd own, long checkpointMs, ClusterMeta
         hasCrashed(events) ? Reason.FENCED : hasRunOn(later) ? Reason.NOT_FENCED : Reason.NO_SIGN,
         hasFileTimes() ? Math.min(own.timestampMs(), checkpointMs) : -1,
         hasFileTimes() ? untilMs() : -1,
-        events.isEmpty() || latest.isActive(nodeId),
+        (events.isEmpty() || latest.isActive(nodeId)) && (!isReportedDown || hasRunOn(later)),
         later.stream().anyMatch(each -> each.kind() == Kind.REGISTERED && !each.at().isSnapshot()));
   }
 

@@ -44,11 +44,20 @@ public final class NotExaminedLines {
   private final Map<String, Alike> skipped = new LinkedHashMap<>();
   private final Map<String, Alike> remarks = new LinkedHashMap<>();
 
+  /** That command has no --topic, and reads all of its own broker's logs. */
+  private boolean isOfStart;
+
   public NotExaminedLines() {}
 
   /** Of a run that has no partitions to tell apart. */
   public NotExaminedLines(List<NotExamined> gaps) {
     add(gaps);
+  }
+
+  public static NotExaminedLines ofStart(List<NotExamined> gaps) {
+    NotExaminedLines lines = new NotExaminedLines(gaps);
+    lines.isOfStart = true;
+    return lines;
   }
 
   /** Whether a report with these notes lacks findings, so that its verdict must not say "safe". */
@@ -114,16 +123,21 @@ public final class NotExaminedLines {
   }
 
   /** As {@code PartitionLister} notes it, also in the manifests of stored copies. */
-  List<String> unfetchedTopics() {
+  public List<String> unfetchedTopics() {
     return skipped.values().stream()
             .anyMatch(each -> each.items.contains("the topics that are not compacted"))
-        ? List.of("Topics that are not compacted were left out; name them with --topic.")
+        ? List.of(
+            "Topics that are not compacted were "
+                + (isOfStart
+                    ? "not compared with the other replicas; give their log dirs with --beside."
+                    : "left out; name them with --topic."))
         : List.of();
   }
 
   /** The same without the {@link #controllerRefusals}, and without the {@link #leftOut} ones. */
   NotExaminedLines withoutUnusedInput() {
     NotExaminedLines others = new NotExaminedLines();
+    others.isOfStart = isOfStart;
     others.open.putAll(open);
     others.skipped.putAll(skipped);
     others.remarks.putAll(remarks);
