@@ -66,6 +66,12 @@ reassign() {
   elif tool_said 'Unknown broker id'; then
     reassign_with_stopped_broker "$1"
     return
+  elif [ -s "$state/rebuild" ] && tool_said 'Timed out waiting for a node assignment'; then
+    # The tool has waited for a broker that was dead, but not yet fenced.
+    show_failure "$work/out" "$work/err"
+    describe
+    report_writes
+    stop 'a broker has not answered, and may have just died. Run this again now: it adds the missing replicas even while another broker is down.'
   fi
   if "${is_undoing:-false}" ||
     tool_said 'Timeout|timed out|(correct|active) controller|alive|registered|does not host|in progress' ||

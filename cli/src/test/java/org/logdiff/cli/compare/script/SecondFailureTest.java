@@ -76,6 +76,28 @@ class SecondFailureTest {
     assertFalse(foo.copiedLeaders.contains(2));
   }
 
+  @Test
+  void aDeathThatOnlyTheToolMeetsIsReportedAsAnOutage() throws Exception {
+    cluster.events.put(
+        TAKEN_OUT,
+        () -> {
+          cluster.kill(1);
+          cluster.refusedOnce.put(
+              "kafka-reassign.*--execute",
+              ModelCluster.Answer.failed(
+                  "TimeoutException: Timed out waiting for a node assignment."));
+          // Until the broker is fenced, it seems to be in the ISR.
+          cluster.edits.put(
+              "kafka-topics",
+              was ->
+                  cluster.refusedOnce.isEmpty()
+                      ? was
+                      : ModelCluster.Answer.of(was.out().replace("Isr: 3", "Isr: 1,3")));
+        });
+    execute().ends(1, "Writes with acks=all fail in foo-0", "Run this again now");
+    execute().ends(1, "Writes are accepted again");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--execute", "--restore"})
   void aLaterRunEndsTheOutage(String option) throws Exception {
