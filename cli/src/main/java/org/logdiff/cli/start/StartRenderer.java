@@ -298,6 +298,9 @@ public final class StartRenderer {
                   : ", but the other brokers have " + Phrases.count(others, "error", "errors"))
               + "."
               + (isRunning(broker, report) ? " These are the files of a running broker." : "")
+              + (broker.uncheckedElections().isEmpty()
+                  ? ""
+                  : " Do not start it yet, because an election may cost records.")
               + (isOpen ? causes.consequence() : "");
     }
     List<Paragraph> paragraphs = new ArrayList<>(causes.paragraphs(true, false));

@@ -88,7 +88,9 @@ record LostMarkerSection(List<LostMarker> lost) {
     List<String> partitions = lost.stream().map(LostMarker::partition).distinct().toList();
     page.offer(
         2,
-        "The comparison has the proof and the repair:",
+        lost.stream().allMatch(LostMarker::isOnAllReplicas)
+            ? "The comparison shows the affected keys, and any further steps:"
+            : "The comparison has the proof and the repair:",
         Command.comparison()
             .and(
                 partitions.size() == 1

@@ -16,11 +16,15 @@ import org.logdiff.analysis.report.OffsetRange;
 /** The words for the steps about a marker that a change of leader costs all replicas. */
 record LostOnAllWords(Subject subject) {
 
+  /**
+   * Even the brief title names the partitions, because a stop of another producer can abort
+   * committed records.
+   */
   Advice holdProducer() {
     return new AdviceBuilder(
             subject.isBrief()
                 ? "Keep the producer from writing to "
-                    + subject.partitions()
+                    + new Subject(subject.action(), subject.alike()).partitions()
                     + " until the repair ends"
                 : "Keep the transaction's producer from writing to "
                     + subject.partitions()

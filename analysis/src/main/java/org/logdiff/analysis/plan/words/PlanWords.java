@@ -42,6 +42,7 @@ public final class PlanWords {
   private static final Set<ActionType> STOP_IN_TITLE =
       Set.of(
           ClusterAction.ELECT_COMPLETE_REPLICA,
+          ClusterAction.REBUILD_ON_DISK,
           SpaceAction.RESTART_FOR_RETENTION,
           SpaceAction.ENABLE_CLEANER);
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Provision;
@@ -197,7 +198,7 @@ record TransactionWords(Subject subject) {
     return new AdviceBuilder(
             "Ask the coordinator about the open transaction in "
                 + subject.partitions()
-                + ", and do not abort it until then")
+                + " with logdiff txns, and write no marker until then")
         .say(
             "The producer may be running a transaction there, and may still commit it. Check that every partition of __transaction_state has a leader. Bring back the brokers of those that have none.",
             TOOLS.describe(List.of(TransactionCoordinatorLog.TOPIC)))
@@ -260,7 +261,11 @@ record TransactionWords(Subject subject) {
     return new AdviceBuilder(
             "Find out whether the open transaction in "
                 + subject.partitions()
-                + " was committed; do not abort it before")
+                + " was committed; do not abort it before"
+                + (subject.findings().stream()
+                        .anyMatch(each -> each.detail().has(Detail.Fact.JOINS_LATER_TRANSACTION))
+                    ? ", and do not restart its producer yet"
+                    : ""))
         .say(
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If all of them are deleted, either marker releases the consumers.",
             exports())

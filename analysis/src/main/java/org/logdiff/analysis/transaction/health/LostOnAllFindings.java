@@ -190,7 +190,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                     (loss.completedMs() == null
                             ? "the coordinator runs no such transaction"
                             : "the coordinator has completed the transaction")
-                        + ", and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers"));
+                        + ", and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers, best with --bootstrap-server, and follow its plan"));
   }
 
   private static boolean leavesOpen(Outlook outlook, LostOnAll loss) {

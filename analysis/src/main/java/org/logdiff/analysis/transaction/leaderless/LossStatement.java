@@ -60,7 +60,7 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
             + (mayBeLate && !data.isOpen()
                 ? " Data that arrived after its own marker is not ruled out."
                 : ""),
-        proof(cause, sibling, assumed, testimony(isCommit.isPresent())),
+        proof(cause, sibling, assumed, testimony(isCommit.isPresent(), doubt)),
         null);
   }
 
@@ -122,17 +122,23 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
         testimony);
   }
 
-  private Testimony testimony(boolean isDecided) {
-    return isDecided || !(suspect.data().isOpen() || suspect.match().isVetoed())
+  private Testimony testimony(boolean isDecided, Doubt doubt) {
+    boolean isVetoed = suspect.match().isVetoed();
+    boolean mayMetadataDecide =
+        suspect.history().events().isEmpty()
+            && suspect.history().maySkipMarkers()
+            && !isVetoed
+            && suspect.match().lastDecided().isPresent();
+    if (!suspect.data().isOpen() && !isVetoed) {
+      return new Testimony(
+          List.of(), false, mayMetadataDecide && doubt == Doubt.MAY_HAVE_HAD_MARKER);
+    }
+    return isDecided
         ? Testimony.NONE
         : new Testimony(
             new SecondWitnesses(suspect).testimony(),
-            suspect.match().isVetoed(),
-            suspect.history().events().isEmpty()
-                && suspect.history().maySkipMarkers()
-                && !suspect.match().isVetoed()
-                && suspect.stretches().get(0).isAtLogEnd()
-                && suspect.match().lastDecided().isPresent());
+            isVetoed,
+            mayMetadataDecide && suspect.stretches().get(0).isAtLogEnd());
   }
 
   private List<CoordinatorEntry> entriesOf(LoggedTransaction owner) {
