@@ -60,6 +60,8 @@ public enum Provision {
   RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION),
   /** The plan has no step that waits for the running transaction. */
   RESTORE_JOB_MEANWHILE(Note.SAVE_OPEN_RECORDS),
+  /** A restart aborts the later transaction, and the older records with it. */
+  KEEP_PRODUCER_RUNNING(Note.FIND_OUTCOME),
   /** No coordinator is known to write the marker, and no earlier step saves the records. */
   SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
@@ -206,6 +208,9 @@ public enum Provision {
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case RESTORE_JOB_BEFORE_TIMEOUT ->
           target -> target.details().anyMatch(each -> each.timeout() != null);
+      case KEEP_PRODUCER_RUNNING ->
+          target ->
+              target.details().anyMatch(each -> each.has(Detail.Fact.JOINS_LATER_TRANSACTION));
       case RESTORE_JOB_MEANWHILE ->
           target -> target.details().anyMatch(each -> each.has(Detail.Fact.IS_NOT_AWAITED));
       case SAVE_COMMITTED_RECORDS ->

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Provision;
@@ -262,8 +261,7 @@ record TransactionWords(Subject subject) {
             "Find out whether the open transaction in "
                 + subject.partitions()
                 + " was committed; do not abort it before"
-                + (subject.findings().stream()
-                        .anyMatch(each -> each.detail().has(Detail.Fact.JOINS_LATER_TRANSACTION))
+                + (subject.has(Provision.KEEP_PRODUCER_RUNNING)
                     ? ", and do not restart its producer yet"
                     : ""))
         .say(
