@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.WholeOutageTest.Printed;
+import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Samples;
 
 /**
@@ -128,6 +129,29 @@ class RunningBrokersTest {
     }
     run("check", cluster.broker(2), "-p", "foo-0")
         .assertIs(3, "started or stopped during the copy");
+  }
+
+  @Test
+  void aStartBetweenTheMetadataLogAndItsIndexNeedsANewCopy() throws IOException {
+    cluster.copiedNow(2);
+    shift(cluster.broker(2).resolve("meta.properties"), -60);
+    Files.write(
+        cluster.broker(2).resolve("__cluster_metadata-0/00000000000000000000.timeindex"),
+        new byte[2400]);
+
+    run("check", cluster.broker(2), "-p", "__cluster_metadata-0")
+        .assertIs(3, "started or stopped during the copy");
+  }
+
+  /** Broker 3 stopped cleanly with an ABORT at 5872, which the next leader wrote again at 5873. */
+  @Test
+  void aMarkerInAFormerLeadersTailCastsNoDoubtOnItsCleaner() throws IOException {
+    Path sample =
+        Corpus.unpack(
+            Samples.directory().resolveSibling("random-transactions"), "marker-in-tail", folder);
+
+    run("compare", sample.resolve("kafka1"), sample.resolve("kafka3"), "-p", "state-0")
+        .assertIs(0, "diverged-tail");
   }
 
   @Test

@@ -42,7 +42,8 @@ public final class KeptData {
   void lookAt(TransactionPart part) {
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
-      if (replica.cleanedTo().isPresent()
+      // A snapshot can also know of a marker in a diverged tail, which the ledger leaves out.
+      if (part.lastOffset() < replica.cleanedTo().orElse(0)
           && ranges.get(r).covers(part.firstOffsetOn(r))
           && !ranges.get(r).mayHideAtOrAbove(part.firstOffset())
           && hasForgottenEnd(r, part)) {
@@ -75,7 +76,6 @@ public final class KeptData {
     if (end.isPresent()) {
       return end.get().kind() == ProducerEvent.Kind.ABORT
           && replicas.get(r).inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
-          && part.lastOffset() < replicas.get(r).cleanedTo().orElse(0)
           && indexes
               .get(r)
               .entryOf(part.producerId(), end.get().firstOffset())

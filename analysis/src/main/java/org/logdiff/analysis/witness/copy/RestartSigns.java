@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -35,8 +36,7 @@ final class RestartSigns {
         PartitionDirectory.list(view, source.directory())
             .map(PartitionDirectory::segments)
             .orElse(List.of());
-    // A shutdown does not trim the indexes of the metadata log.
-    if (segments.isEmpty() || source.directory().endsWith(MetadataLogEnd.DIRECTORY)) {
+    if (segments.isEmpty()) {
       return false;
     }
     SegmentFiles active = segments.get(segments.size() - 1);
@@ -44,12 +44,9 @@ final class RestartSigns {
       return false;
     }
     long stoppedMs = cleanShutdown.lastModifiedMs();
-    // A start can come between the copies of the two indexes, and it also rewrites the leader
-    // epochs.
-    DirectoryEntry epochs =
-        view.describe(source.directory().resolve(LeaderEpochCheckpoint.FILE_NAME));
-    if (!isPreallocated(view, active.offsetIndex())
-        && (epochs == null || epochs.lastModifiedMs() <= stoppedMs + SAME_TIME_MS)) {
+    if (!(source.directory().endsWith(MetadataLogEnd.DIRECTORY)
+        ? isIndexOfNextRun(active, stoppedMs)
+        : isOpened(source, active, stoppedMs))) {
       return false;
     }
     long writtenMs =
@@ -68,6 +65,28 @@ final class RestartSigns {
         && meta.lastModifiedMs() < stoppedMs - SAME_TIME_MS
         && Math.abs(recoveryPoints.lastModifiedMs() - stoppedMs) <= SAME_TIME_MS
         && writtenMs > stoppedMs - BrokerCopy.ONE_COPYING_MS;
+  }
+
+  /**
+   * A start can come between the copies of the two indexes, and it also rewrites the leader epochs.
+   */
+  private static boolean isOpened(ReplicaSource source, SegmentFiles active, long stoppedMs)
+      throws IOException {
+    DirectoryEntry epochs =
+        source.view().describe(source.directory().resolve(LeaderEpochCheckpoint.FILE_NAME));
+    return isPreallocated(source.view(), active.offsetIndex())
+        || (epochs != null && epochs.lastModifiedMs() > stoppedMs + SAME_TIME_MS);
+  }
+
+  /**
+   * A shutdown does not trim the indexes of the metadata log, and a combined node appends to that
+   * log after its broker has stopped.
+   */
+  private static boolean isIndexOfNextRun(SegmentFiles active, long stoppedMs) {
+    long endedMs = Math.max(stoppedMs, active.log().entry().lastModifiedMs());
+    return Stream.of(active.offsetIndex(), active.timeIndex())
+        .flatMap(Optional::stream)
+        .anyMatch(index -> index.entry().lastModifiedMs() > endedMs + SAME_TIME_MS);
   }
 
   private static boolean isPreallocated(EvidenceView view, Optional<LogFile> index)
