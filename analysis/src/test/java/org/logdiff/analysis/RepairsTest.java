@@ -19,6 +19,10 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ApplicationAction;
+import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
@@ -58,6 +62,22 @@ class RepairsTest {
     assertTrue(campaign.decided() > 50, campaign::toString);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noTombstoneIsOfferedForAKeyWhoseValueMayHaveExpired(boolean hasExpired) {
+    History history =
+        History.history(
+            "k=0 | policy compact,delete | roll | "
+                + (hasExpired ? "start 1 | " : "")
+                + ABORT_MISSED
+                + " | leader 2");
+    RepairCheck check = new RepairCheck(new RealLife(history, 0), 0, Knowledge.METADATA);
+    List<ActionType> types = check.plan().actions().stream().map(Action::type).toList();
+    assertEquals(hasExpired, types.contains(ApplicationAction.RESEND_KEYS), types::toString);
+    assertEquals(!hasExpired, types.contains(ClusterAction.WRITE_FOR_CONSUMERS), types::toString);
+    assertEquals(Set.of(), check.problems(0, Operator.Mishap.NONE, null));
+  }
+
   /** Its COMMIT is only on a replica that an earlier transaction holds up. */
   @Test
   void nothingIsAbortedWhileTheReplicasDiffer() {
@@ -92,7 +112,12 @@ class RepairsTest {
         // Only a replica that was away has the value, and the tombstone is gone from the leader.
         16322707,
         // All replicas take a later ABORT for the lost marker, whose type is not known.
-        16323077
+        16323077,
+        // Retention or DeleteRecords has removed the committed value of a key with an aborted
+        // record.
+        26160109,
+        26160396,
+        26161750
       })
   void rareLivesAreRepaired(long seed) {
     assertEquals(Map.of(), RepairsCampaign.of(seed, 1).failures());

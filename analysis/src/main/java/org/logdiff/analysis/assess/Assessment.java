@@ -196,13 +196,39 @@ public final class Assessment {
                         && doCorrectReplicasDecideKeys());
   }
 
-  /**
-   * Not after an unclean election, whose winner can lack a tombstone on which the others have
-   * acted.
-   */
+  /** Whether a rebuild may leave consumers with keys that only their producer can correct. */
+  public boolean needsKeysSentAgain() {
+    return mayHaveServedDifference()
+        && KeyRepair.differsOnlyInKeys(this)
+        && mayAbortedRecordsHideExpiredValues();
+  }
+
+  /** Whether a key may be written as the correct replicas have it, without asking anybody. */
   public boolean doCorrectReplicasDecideKeys() {
+    return !wasTruncatedByElection() && !mayAbortedRecordsHideExpiredValues();
+  }
+
+  /** The winner of an unclean election can lack a tombstone on which the others have acted. */
+  public boolean wasTruncatedByElection() {
     return allFindings.stream()
-        .noneMatch(each -> KindTable.of(each).divergence() == Divergence.ALREADY_TRUNCATED);
+        .anyMatch(each -> KindTable.of(each).divergence() == Divergence.ALREADY_TRUNCATED);
+  }
+
+  /**
+   * Whether a key may have only an aborted record left, because retention or DeleteRecords has
+   * removed its committed value. Nobody has deleted such a key, so a tombstone would remove a right
+   * value from the consumers' stores.
+   */
+  private boolean mayAbortedRecordsHideExpiredValues() {
+    if (!mayBeWritten()
+        || disputes().keys().isEmpty()
+        || replicas().stream().noneMatch(this::lacksMarker)) {
+      return false;
+    }
+    List<Integer> correct = correct().stream().map(replicas()::indexOf).toList();
+    return correct.stream().anyMatch(r -> facts().replicas().get(r).logStartOffset() > 0)
+        && disputes().keys().stream()
+            .anyMatch(key -> correct.stream().allMatch(r -> key.committed().get(r).offset() < 0));
   }
 
   /** Whether the files prove of every key that it was deleted, and nothing else is wrong. */

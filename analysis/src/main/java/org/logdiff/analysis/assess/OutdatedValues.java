@@ -19,7 +19,7 @@ public final class OutdatedValues {
 
   public OutdatedValues(Assessment partition) {
     replicas = partition.facts().replicas();
-    boolean mayBeTruncated = !partition.doCorrectReplicasDecideKeys();
+    boolean mayBeTruncated = partition.wasTruncatedByElection();
     for (int r = 0; r < replicas.size(); r++) {
       AssessedReplica replica = partition.replicas().get(r);
       witnesses.set(r, mayBeTruncated || !partition.lacksMarker(replica));

@@ -17,6 +17,7 @@ public enum ApplicationAction implements ActionType {
   RESTART_CONNECT_WORKERS,
   RESTORE_STREAMS_STORES,
   RESTORE_STUCK_CONSUMERS,
+  RESEND_KEYS,
   CHECK_REWRITTEN_KEYS;
 
   /** A replica that differs and may have been read is enough. It need not be proven wrong. */
@@ -29,6 +30,9 @@ public enum ApplicationAction implements ActionType {
       if (!downstream.streamsReaders().isEmpty()) {
         needed.add(RESTORE_STREAMS_STORES);
       }
+    }
+    if (partition.needsKeysSentAgain()) {
+      needed.add(RESEND_KEYS);
     }
     if (mayHaveStuckConsumers(partition)) {
       needed.add(RESTORE_STUCK_CONSUMERS);

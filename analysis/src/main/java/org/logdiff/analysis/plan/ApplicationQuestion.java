@@ -71,7 +71,7 @@ public record ApplicationQuestion(
                     && !each.disputes().keys().isEmpty()
                     && each.names(ReplicaState.WRONG).containsAll(rebuilt));
     Map<Doubt, List<String>> doubts = new EnumMap<>(Doubt.class);
-    doubts.put(Doubt.UNCLEAN_ELECTION, names(all, each -> !each.doCorrectReplicasDecideKeys()));
+    doubts.put(Doubt.UNCLEAN_ELECTION, names(all, Assessment::wasTruncatedByElection));
     doubts.put(
         Doubt.NO_REPLICA_IS_LIKELY_RIGHT,
         names(

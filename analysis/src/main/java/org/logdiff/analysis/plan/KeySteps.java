@@ -73,7 +73,7 @@ final class KeySteps {
 
   void addTo(PartitionActions actions, List<Finding> findings) {
     boolean isOffered = assessment.mayHaveServedWrongKeys(); // z
-    if (isNeeded || isOffered) {
+    if (isNeeded || isOffered || assessment.needsKeysSentAgain()) {
       actions.add(ClusterAction.SAVE_DISPUTED_VALUES, null, findings);
     }
     if (asksAboutEntries) {

@@ -107,7 +107,7 @@ public final class Decisions {
     return ofComparison(key).decision().isPresent() && !isOnlyReplicaProven(key);
   }
 
-  /** After an unclean election, even a correct replica can have lost a key's value. */
+  /** Even a correct replica can have lost a key's value, to an unclean election or to retention. */
   private boolean isOnlyReplicaProven(SavedKey key) {
     ScopedPartition partition = partitionOf(key);
     return !key.isProven()

@@ -27,6 +27,7 @@ record ApplicationWords(Subject subject) {
       case RESTART_CONNECT_WORKERS -> connect();
       case RESTORE_STREAMS_STORES -> streams();
       case RESTORE_STUCK_CONSUMERS -> stuckConsumers();
+      case RESEND_KEYS -> resentKeys();
       case CHECK_REWRITTEN_KEYS -> rewrittenKeys();
     };
   }
@@ -189,6 +190,20 @@ record ApplicationWords(Subject subject) {
                 + " from the start into an empty store. Keep the old store until its team has checked the new one.")
         .risk(
             "The consumer processes all records again. The new store lacks whatever the topic's retention has deleted.");
+  }
+
+  private Advice resentKeys() {
+    return new AdviceBuilder(
+            "If consumers have stored wrong data, have the producer send the saved keys again")
+        .say(
+            "Consumers may have read a wrong replica of "
+                + subject.partitions()
+                + ", and a rebuild does not correct what they have stored. That includes mirrors and other readers without a group. The correct replicas have no record of some saved keys, but retention or DeleteRecords may have removed their committed values. So only the team that produces to the topic knows whether those keys exist.")
+        .say(
+            subject.checks(Precondition.COMPARISON_CLEAN)
+                + " Then give that team the file with the saved keys, and have it send the current value of each key, or a tombstone for a key that does not exist.")
+        .risk(
+            "A tombstone for a key that still exists deletes that key from the consumers' stores.");
   }
 
   private String onlyCopy(String holder) {
