@@ -81,6 +81,10 @@ interface Brokers extends AutoCloseable {
 
   long logEndOffset(int node, Partition partition) throws Refusal;
 
+  /** Without the partitions that the broker does not lead. */
+  Map<TopicPartition, Long> highWatermarks(int leader, Collection<TopicPartition> partitions)
+      throws Refusal;
+
   /**
    * @param maxBytes of the response, which still has at least one whole batch
    */

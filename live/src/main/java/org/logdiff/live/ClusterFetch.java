@@ -355,16 +355,23 @@ public final class ClusterFetch implements AutoCloseable {
    * complete whose marker no fetched replica has yet.
    */
   void fetchEvidence(String topic, List<ListedPartition> partitions) throws IOException {
+    boolean isListed =
+        listing.coordinators().stream().anyMatch(each -> each.name().topic().equals(topic));
     if (plan.withCoordinators()
         && !topic.equals(CoordinatorTopics.SHARE_GROUP_STATE)
-        && listing.coordinators().stream().noneMatch(each -> each.name().topic().equals(topic))) {
+        && !isListed) {
       omissions.withoutCoordinator(topic);
     }
-    if (postponedState != null && topic.equals(CoordinatorTopics.TRANSACTION_STATE)) {
-      postponedState = partitions;
-    } else {
-      copyEvidence(topic, partitions, false);
+    if (topic.equals(CoordinatorTopics.TRANSACTION_STATE)) {
+      if (postponedState != null) {
+        postponedState = partitions;
+        return;
+      }
+      if (isListed) {
+        copies.noteHighWatermarks(listing.selected());
+      }
     }
+    copyEvidence(topic, partitions, false);
   }
 
   private void copyEvidence(String topic, List<ListedPartition> partitions, boolean needsLeader)
@@ -383,10 +390,7 @@ public final class ClusterFetch implements AutoCloseable {
             omissions.add(
                 "some partitions of " + MarkedNames.topic(topic), "no broker served them", false);
           } else if (needsLeader
-              && result
-                  .filter(each -> !each.read().contains(each.described().leader()))
-                  .isPresent()) {
-            // A follower serves up to its own high watermark, which can be behind the leader's.
+              && result.filter(PartitionFetch.Result::hasOnlyFollowers).isPresent()) {
             copies.delete(partition.name());
             omissions.add(
                 "some partitions of " + MarkedNames.topic(topic),

@@ -741,6 +741,12 @@ final class KafkaWire implements Brokers {
     return offsetOfReplica(node, partition, v -> ListOffsetsRequest.LATEST_TIMESTAMP);
   }
 
+  @Override
+  public Map<TopicPartition, Long> highWatermarks(int leader, Collection<TopicPartition> partitions)
+      throws Refusal {
+    return new KafkaBulkWire(this).highWatermarks(leader, partitions).values();
+  }
+
   private long offsetOfReplica(int node, Partition partition, Function<Short, Long> timestamp)
       throws Refusal {
     ListOffsetsResponseData.ListOffsetsPartitionResponse answer =

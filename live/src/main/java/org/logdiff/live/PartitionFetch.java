@@ -28,6 +28,7 @@ final class PartitionFetch {
   private final TopicPartition name;
   private final FetchPlan.Replicas wanted;
   private final Opener opener;
+  private final EarlierHighWatermarks earlier;
   private final Set<Integer> notServing;
   private final Map<Integer, ReplicaFetch> copies = new ConcurrentHashMap<>();
   private final Map<Integer, Refusal> refusals = new ConcurrentHashMap<>();
@@ -54,6 +55,11 @@ final class PartitionFetch {
       boolean isCut) {
     Set<Integer> read() {
       return endOffsets.keySet();
+    }
+
+    /** A follower serves up to its own high watermark, which can be behind the leader's. */
+    boolean hasOnlyFollowers() {
+      return !read().isEmpty() && !read().contains(described.leader());
     }
 
     /** The same without its replicas, for a reason that follows a broker's name. */
@@ -86,7 +92,9 @@ final class PartitionFetch {
       ListedPartition listed,
       FetchPlan.Replicas wanted,
       Opener opener,
-      Set<Integer> notServing) {
+      Set<Integer> notServing,
+      EarlierHighWatermarks earlier) {
+    this.earlier = earlier;
     this.notServing = notServing;
     this.brokers = brokers;
     this.descriptions = descriptions;
@@ -140,7 +148,9 @@ final class PartitionFetch {
     if (!exists) {
       return Optional.empty();
     }
-    onEach(List.copyOf(copies.keySet()), node -> copies.get(node).finish(partition));
+    onEach(
+        List.copyOf(copies.keySet()),
+        node -> copies.get(node).finish(partition, earlier.of(listed, partition)));
     refusals.forEach(
         (node, refusal) -> {
           if (refusal.kind() == Refusal.Kind.NOT_SERVED && partition.replicas().contains(node)) {

@@ -2,6 +2,7 @@ package org.logdiff.live;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class ReplicaCopies {
   private final TopicDescriptions descriptions;
   private final Set<Integer> notServing = ConcurrentHashMap.newKeySet();
   private final Map<TopicPartition, Set<Integer>> onDisk = new ConcurrentHashMap<>();
+  private final EarlierHighWatermarks earlier = new EarlierHighWatermarks();
   private final AtomicLong fetchedBytes = new AtomicLong();
   private final AtomicLong plannedBytes = new AtomicLong();
   private final AtomicInteger donePartitions = new AtomicInteger();
@@ -107,10 +109,15 @@ final class ReplicaCopies {
                       }
                       scratch.hold(name, node, logBytes);
                     }),
-            notServing);
+            notServing,
+            earlier);
     Optional<PartitionFetch.Result> result = Optional.empty();
     try {
       result = fetch.run();
+      if (name.topic().equals(CoordinatorTopics.TRANSACTION_STATE)
+          && result.filter(PartitionFetch.Result::hasOnlyFollowers).isPresent()) {
+        earlier.forget();
+      }
       return result;
     } catch (Refusal e) {
       throw new IOException("no broker describes the cluster any more: the one " + e.getMessage());
@@ -121,6 +128,11 @@ final class ReplicaCopies {
         plannedBytes.addAndGet(-ownBytes.get());
       }
     }
+  }
+
+  /** Before {@code __transaction_state} is fetched: see {@link EarlierHighWatermarks}. */
+  void noteHighWatermarks(Collection<ListedPartition> partitions) throws IOException {
+    earlier.ask(brokers, partitions);
   }
 
   /** Empty if the partition no longer exists. */

@@ -202,7 +202,8 @@ final class ReplicaFetch {
    *
    * @param now the partition after the fetch
    */
-  void finish(Brokers.Partition now) throws IOException {
+  void finish(Brokers.Partition now, Optional<FetchedReplica.EarlierHighWatermark> earlier)
+      throws IOException {
     log.finish();
     FetchedReplica manifest =
         new FetchedReplica(
@@ -218,7 +219,12 @@ final class ReplicaFetch {
             partition.isr().contains(node) && now.isr().contains(node),
             aborted.isComplete(nextOffset),
             leaderEpochs(),
-            brokers.producers(node, partition).orElse(null));
+            brokers.producers(node, partition).orElse(null),
+            // Newer records of an open transaction may have been deleted, or be of a leader that no
+            // broker has described yet.
+            earlier
+                .filter(each -> each.offset() >= logStartOffset && lastEpoch <= now.leaderEpoch())
+                .orElse(null));
     if (partition.topicId() != null) {
       Files.writeString(
           directory.resolve(PartitionMetadata.FILE_NAME),

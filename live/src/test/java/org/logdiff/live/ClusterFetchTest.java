@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,8 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -503,6 +506,60 @@ class ClusterFetchTest {
               .toList(),
           offsets);
     }
+  }
+
+  /**
+   * The sample is set back to before an older client's transaction that follows its skipped ABORT.
+   */
+  @ParameterizedTest
+  @CsvSource({"nothing, true", "election, false", "newer record, false", "only followers, false"})
+  void aMarkerIsPlannedOnlyForRecordsThatAreOlderThanTheCoordinatorsLog(
+      String event, boolean isPlanned) throws IOException {
+    List<List<Path>> logDirs =
+        Samples.named("skipped-markers").brokers().stream().map(List::of).toList();
+    brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
+    TopicPartition stuck = new TopicPartition("foo", 3);
+    brokers
+        .replicas
+        .keySet()
+        .removeIf(each -> !each.equals(stuck) && !each.topic().startsWith("__"));
+    Collection<ModelReplica> own = brokers.replicas.get(stuck).values();
+    long nextBeganMs = own.iterator().next().timestampAt(4);
+    brokers
+        .replicas
+        .values()
+        .forEach(all -> all.values().forEach(each -> each.setBackTo(nextBeganMs)));
+    own.forEach(each -> each.firstUnstableOffset = 2);
+    switch (event) {
+      case "election" ->
+          when(
+              1,
+              0,
+              () ->
+                  own.forEach(
+                      each -> {
+                        each.leaderEpoch = 99;
+                        each.write("k", "1");
+                      }));
+      case "newer record" -> {
+        own.forEach(each -> each.highWatermark = 3);
+        when(1, 0, () -> own.forEach(each -> each.highWatermark = 4));
+      }
+      case "only followers" ->
+          brokers.beforeFetch =
+              (node, offset) -> {
+                // Only the coordinator's log is that long.
+                if (node == 1 && offset > 4) {
+                  throw new Refusal(Refusal.Kind.OTHER, "has failed");
+                }
+              };
+      default -> {}
+    }
+    Plan plan = Comparison.resultOf(firstRead()).plan();
+    assertEquals(
+        isPlanned,
+        plan.actions().stream().anyMatch(each -> each.type() == ClusterAction.ABORT_TRANSACTION),
+        plan.actions()::toString);
   }
 
   /** The nodes with an error. */

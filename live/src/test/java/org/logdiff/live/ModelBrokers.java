@@ -115,7 +115,9 @@ class ModelBrokers implements Brokers {
                   name,
                   topicIds.get(name.topic()),
                   isr.isEmpty() ? -1 : isr.get(0),
-                  0,
+                  own.values().stream()
+                      .flatMap(each -> each.epochs.keySet().stream())
+                      .reduce(0, Math::max),
                   List.copyOf(own.keySet()),
                   isr));
         });
@@ -177,6 +179,17 @@ class ModelBrokers implements Brokers {
   @Override
   public long logEndOffset(int node, Partition partition) throws Refusal {
     return replica(node, partition).logEndOffset();
+  }
+
+  @Override
+  public Map<TopicPartition, Long> highWatermarks(
+      int leader, Collection<TopicPartition> partitions) {
+    Map<TopicPartition, Long> offsets = new TreeMap<>();
+    for (TopicPartition each : partitions) {
+      Optional.ofNullable(replicas.getOrDefault(each, Map.of()).get(leader))
+          .ifPresent(own -> offsets.put(each, own.highWatermark));
+    }
+    return offsets;
   }
 
   @Override

@@ -90,6 +90,18 @@ final class ModelReplica {
     batches.put(highWatermark++, bytes);
   }
 
+  synchronized long timestampAt(long offset) {
+    return MemoryRecords.readableRecords(ByteBuffer.wrap(batches.get(offset)))
+        .firstBatch()
+        .maxTimestamp();
+  }
+
+  /** Drops the batches from a time on. */
+  synchronized void setBackTo(long ms) {
+    batches.keySet().removeIf(offset -> timestampAt(offset) >= ms);
+    highWatermark = logEndOffset();
+  }
+
   synchronized void clean(long... offsets) {
     Arrays.stream(offsets).forEach(batches::remove);
   }

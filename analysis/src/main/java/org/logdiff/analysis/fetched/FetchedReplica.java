@@ -20,6 +20,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  *     reported
  * @param producers null if the broker does not report them (before Kafka 2.8)
  * @param logBytes of all {@code .log} files, as they were fetched
+ * @param earlier null if the leader was not asked, or the log may have been truncated since
  */
 public record FetchedReplica(
     int version,
@@ -34,13 +35,17 @@ public record FetchedReplica(
     boolean wasInIsr,
     boolean hasAllAborted,
     List<Epoch> leaderEpochs,
-    List<Producer> producers) {
+    List<Producer> producers,
+    EarlierHighWatermark earlier) {
   public static final String FILE_NAME = "logdiff-replica.json";
 
   public FetchedReplica {
     leaderEpochs = List.copyOf(leaderEpochs);
     producers = producers == null ? null : List.copyOf(producers);
   }
+
+  /** The leader's high watermark before {@code __transaction_state} was fetched. */
+  public record EarlierHighWatermark(long offset, long answeredMs) {}
 
   /** An entry of the replica's leader epoch cache. */
   public record Epoch(int epoch, long startOffset) {}

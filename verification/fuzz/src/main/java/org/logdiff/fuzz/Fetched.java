@@ -63,7 +63,8 @@ public final class Fetched {
         true,
         true,
         List.of(new FetchedReplica.Epoch(0, 0)),
-        List.of(new FetchedReplica.Producer(0, 0, 1, 1, -1, -1)));
+        List.of(new FetchedReplica.Producer(0, 0, 1, 1, -1, -1)),
+        new FetchedReplica.EarlierHighWatermark(END_OFFSET, 0));
   }
 
   private static FetchManifest manifest(int node) {

@@ -156,8 +156,14 @@ public final class Coordinators {
 
   private boolean isNewer(
       int number, StateCoverage coverage, TopicPartition partition, OpenData data, ReplicaAge age) {
-    long writtenByMs = Math.min(data.last().latestMs(), age.fetchedUntilMs());
-    return coverage.fetchedFromMs() >= age.fetchedUntilMs()
+    boolean isFetchedLater = coverage.fetchedFromMs() >= age.seenMs(data.lastOffset());
+    boolean isFetched = coverage.fetchedFromMs() >= 0;
+    if (isFetched && age.earlier() != null) {
+      return isFetchedLater; // the order of logdiff's own requests outweighs the brokers' clocks
+    }
+    long writtenByMs =
+        Math.min(data.last().latestMs(), isFetched ? Long.MAX_VALUE : age.fetchedUntilMs());
+    return isFetchedLater
         || coverage.asOfMs() - OutlookJudge.CLOCKS_APART_MS > writtenByMs
         || coverage.checkpoints().stream()
             .anyMatch(

@@ -251,6 +251,16 @@ record ModelFiles(ModelCluster cluster, Path root) {
 
   /** Fetches a running replica over the protocol. */
   View fetch(int node, ModelLog log) throws IOException {
+    return fetch(node, log, null);
+  }
+
+  FetchedReplica.EarlierHighWatermark highWatermark(ModelLog log) {
+    return new FetchedReplica.EarlierHighWatermark(
+        log.view().endOffset(), cluster.clockOf(OWN_HOST));
+  }
+
+  View fetch(int node, ModelLog log, FetchedReplica.EarlierHighWatermark earlier)
+      throws IOException {
     View view = log.view();
     Path directory = Files.createDirectories(logDir(node).resolve(log.name.toString()));
     segment(directory, view, view.startOffset(), Long.MAX_VALUE);
@@ -273,7 +283,8 @@ record ModelFiles(ModelCluster cluster, Path root) {
                 .filter(each -> each.getValue() < view.endOffset())
                 .map(each -> new FetchedReplica.Epoch(each.getKey(), each.getValue()))
                 .toList(),
-            producers(log));
+            producers(log),
+            earlier == null || earlier.offset() < view.startOffset() ? null : earlier);
     Files.write(directory.resolve(FetchedReplica.FILE_NAME), manifest.toJson());
     return view;
   }
@@ -325,5 +336,13 @@ record ModelFiles(ModelCluster cluster, Path root) {
             List.of());
     Files.write(logDir(node).resolve(FetchManifest.FILE_NAME), manifest.toJson());
     return logDir(node);
+  }
+
+  void fetchCoordinators() throws IOException {
+    for (ModelLog log : cluster.states) {
+      for (int node : log.running()) {
+        fetch(node, log);
+      }
+    }
   }
 }

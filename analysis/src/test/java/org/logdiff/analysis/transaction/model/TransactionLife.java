@@ -25,6 +25,7 @@ import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -93,6 +94,7 @@ public final class TransactionLife {
     LATE_DATA_TAKEN_FOR_RUNNING,
     DELETED_AND_LEFT_TO_THE_COMPARISON,
     OUTCOMES_LEFT_TO_THE_OWNER,
+    MARKERS_PLANNED_BY_LIVE_COMPARISON,
     ABORTS_CARRIED_OUT
   }
 
@@ -201,8 +203,7 @@ public final class TransactionLife {
           aborts(OpenTransactionResults.of(EvidenceView.shared(), askCluster(0)).plan()));
       advised.forEach(this::carryOut);
     }
-    askCluster(3);
-    cluster.live(random.nextInt(4));
+    compareCluster(() -> askCluster(3));
     ModelCluster.BROKERS.forEach(cluster::start);
     followPlanOf(askCluster(0));
     cluster.settle();
@@ -305,11 +306,7 @@ public final class TransactionLife {
                 CheckRequest.builder().broker(directories.get(0).get(0)).build(), Progress.NONE)
             .plan());
     if (directories.size() > 1) {
-      others.add(
-          Comparison.result(
-                  new ComparisonRequest(directories, List.of(), List.of("foo"), 1, 64L << 20, 100),
-                  Progress.NONE)
-              .plan());
+      others.add(planOfComparison(directories));
     }
     others.forEach(plan -> advised.addAll(judge(plan, seen)));
     return advised;
@@ -365,11 +362,7 @@ public final class TransactionLife {
     survey.read(directories, Progress.NONE::advanced);
     cluster.live(random.nextInt(events + 1));
     cluster.story.add("    fetch of the coordinators");
-    for (ModelLog log : cluster.states) {
-      for (int node : log.running()) {
-        files.fetch(node, log);
-      }
-    }
+    files.fetchCoordinators();
     cluster.live(random.nextInt(events + 1));
     SurveyReport report =
         survey.report(
@@ -382,6 +375,61 @@ public final class TransactionLife {
                         .map(ModelFiles::producers)));
     judge(report, seen, true);
     return report;
+  }
+
+  /**
+   * As a comparison with {@code --bootstrap-server}: the high watermarks, the coordinators, and
+   * then all replicas.
+   *
+   * @param meanwhile happens between the first two
+   */
+  private void compareCluster(Copying meanwhile) throws IOException {
+    ModelFiles files = new ModelFiles(cluster, work.resolve("compared"));
+    Map<String, FetchedReplica.EarlierHighWatermark> byLogAndEpoch = new HashMap<>();
+    cluster.data.forEach(
+        log -> byLogAndEpoch.put(log.name + "@" + log.leaderEpoch, files.highWatermark(log)));
+    meanwhile.run();
+    cluster.story.add("    fetch of the coordinators for the comparison");
+    files.fetchCoordinators();
+    cluster.live(random.nextInt(4));
+
+    List<ModelLog> held =
+        cluster.data.stream()
+            .filter(log -> log.isOnline() && !log.view().open().isEmpty())
+            .toList();
+    if (held.isEmpty()) {
+      return;
+    }
+    cluster.story.add("    comparison");
+    Map<String, Seen> seen = new HashMap<>();
+    for (ModelLog log : held) {
+      for (int node : log.running()) {
+        View view = files.fetch(node, log, byLogAndEpoch.get(log.name + "@" + log.leaderEpoch));
+        seen.put(log.name + "@" + node, seen(log, view));
+      }
+    }
+    List<List<Path>> directories = new ArrayList<>();
+    for (int node : ModelCluster.BROKERS) {
+      directories.add(List.of(files.describe(node, held)));
+    }
+    Plan plan = planOfComparison(directories);
+    judge(plan, seen).forEach(any -> count(Count.MARKERS_PLANNED_BY_LIVE_COMPARISON, true));
+    for (Target target : targets(plan, ClusterAction.COMMIT_TRANSACTION)) {
+      for (long offset : target.startOffsets()) {
+        count(Count.MARKERS_PLANNED_BY_LIVE_COMPARISON, true);
+        count(
+            Count.WRONG_COMMIT,
+            openFrom(cluster.log(target.partition()), offset).stream()
+                .noneMatch(TransactionLife::isCommitted));
+      }
+    }
+  }
+
+  private static Plan planOfComparison(List<List<Path>> directories) {
+    return Comparison.result(
+            new ComparisonRequest(directories, List.of(), List.of("foo"), 1, 64L << 20, 100),
+            Progress.NONE)
+        .plan();
   }
 
   private Set<Abort> judge(SurveyReport report, Map<String, Seen> seen, boolean isOfCluster) {
