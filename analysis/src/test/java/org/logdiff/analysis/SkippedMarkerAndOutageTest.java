@@ -22,6 +22,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.samples.Effort;
@@ -149,6 +150,23 @@ class SkippedMarkerAndOutageTest {
             .flatMap(each -> each.notExamined().stream())
             .anyMatch(note -> note.why().endsWith("compare the replicas")));
     assertEquals(3, harmlessLossesIn(checked(skipped + "p1: begin b=1 commit | back 2")));
+  }
+
+  /** The loss of k=1's COMMIT is harmless, but an earlier loss may have cost the key j. */
+  @Test
+  void aLossThatNoMissingOffsetFollowsIsHarmlessBesideADisputedKey() {
+    History history =
+        History.history(
+            "brokers 4 | p1: begin j=1 | away 2 3 | p1: commit-skipped | back 3 | p1: begin a=1 abort | p1: begin b=1 commit | clean | back 2 | p1: begin k=1 | away 2 3 | p1: commit-skipped | back 2 3 | p1: begin c=1 commit");
+    List<Finding> findings =
+        new RealLife(history, 0).compare(Knowledge.METADATA).partitions().get(0).findings();
+    assertTrue(findings.stream().anyMatch(each -> each.severity() != Severity.INFO));
+    assertEquals(
+        List.of(5L),
+        findings.stream()
+            .filter(each -> each.kind() == FindingKind.HARMLESS_MARKER_LOSS)
+            .map(Finding::offset)
+            .toList());
   }
 
   private static long harmlessLossesIn(CheckReport report) {

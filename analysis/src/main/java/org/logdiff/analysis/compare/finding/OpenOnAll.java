@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -208,7 +209,8 @@ public record OpenOnAll(
   }
 
   /** The findings about the markers that all replicas have lost in a change of leader. */
-  List<Finding> lostMarkers(List<NotExamined> notes) throws IOException {
+  List<Finding> lostMarkers(List<NotExamined> notes, Predicate<LostOnAll> isReported)
+      throws IOException {
     List<Outlook> judged = new ArrayList<>();
     List<Finding> findings = new ArrayList<>();
     TruncatedMarkerFindings truncated = new TruncatedMarkerFindings(context, transactions, open);
@@ -248,7 +250,7 @@ public record OpenOnAll(
         LostOnAllFindings.unconfirmed(context.partition(), transactions.lostOnAll(), judged));
     findings.addAll(
         new LostOnAllFindings(context.partition(), context.topicId(), context.replicas())
-            .of(transactions.lostOnAll(), judged));
+            .of(transactions.lostOnAll().stream().filter(isReported).toList(), judged));
     return findings;
   }
 

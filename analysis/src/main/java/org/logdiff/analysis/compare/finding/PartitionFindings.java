@@ -41,6 +41,7 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 
 /** Makes the findings of a partition from its evidence and its diagnosis. */
 public final class PartitionFindings {
@@ -108,8 +109,7 @@ public final class PartitionFindings {
     noteLostWitnesses(findings);
     noteKeptData();
 
-    List<Finding> lostOnAll =
-        onAll.lostMarkers(notes).stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList();
+    List<Finding> lostOnAll = onAll.lostMarkers(notes, loss -> !mayHaveDoneHarm(loss, findings));
     PartitionDraft draft =
         new PartitionDraft(
             context.partition(),
@@ -128,10 +128,14 @@ public final class PartitionFindings {
   }
 
   /** A marker's loss is not called harmless if it is a possible cause of another finding. */
-  private static boolean mayHaveDoneHarm(Finding loss, List<Finding> others) {
-    return loss.kind() == FindingKind.HARMLESS_MARKER_LOSS
+  private boolean mayHaveDoneHarm(LostOnAll loss, List<Finding> others) {
+    return loss.isHarmless()
+        && (loss.isDataGone()
+            || loss.isBelowLogStart()
+            || loss.mayHaveEndedIn(survey.nobody)
+            || Arrays.stream(survey.lacking).anyMatch(loss::mayHaveEndedIn))
         && others.stream()
-            .filter(each -> loss.producerId().equals(each.producerId()))
+            .filter(each -> Long.valueOf(loss.producerId()).equals(each.producerId()))
             .flatMap(each -> each.readings().stream())
             .flatMap(cause -> cause.faults().stream())
             .anyMatch(fault -> fault.event() == LifeEvent.NO_LEADER);

@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
@@ -148,6 +149,16 @@ public record LostOnAll(
   /** The same, or only a veto leaves that open for a marker that this replica may have missed. */
   public boolean mayBeHarmless() {
     return isHarmless() || (doubt == Doubt.MAY_HAVE_MISSED_MARKER && proof.testimony().isVetoed());
+  }
+
+  /**
+   * Whether a marker of the other type can have ended the records on some replica, before the next
+   * marker that is still there.
+   *
+   * @param missing the offsets at which a log has no batch
+   */
+  public boolean mayHaveEndedIn(OffsetRanges missing) {
+    return missing.intersects(offsets.last() + 1, nextMarker.offset());
   }
 
   /** The outcome by which every replica serves the records, and compacts them. */
