@@ -205,7 +205,11 @@ final class Coordinator {
 
   /** The markers that all replicas lack. The outcome may be on any broker that was given. */
   LostOnAllCheck.Judged lostOnAll(
-      ReplicaSource source, Replica replica, ClusterMetadataLog metadata, List<InterruptedData> all)
+      ReplicaSource source,
+      Replica replica,
+      ClusterMetadataLog metadata,
+      List<InterruptedData> all,
+      Set<Long> mayBeJoined)
       throws IOException {
     TopicPartition partition = source.partition();
     LeaderHistory history = LeaderHistory.of(metadata, partition, List.of(source));
@@ -222,7 +226,9 @@ final class Coordinator {
     List<InterruptedData> ahead =
         all.stream().filter(each -> each.isOpen() && ended.contains(each.producerId())).toList();
     List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted, history);
-    if (suspects.isEmpty()) {
+    Set<Long> asked = new HashSet<>(mayBeJoined);
+    asked.removeAll(endedAhead(source, replica, metadata, mayBeJoined));
+    if (suspects.isEmpty() && asked.isEmpty()) {
       return new LostOnAllCheck.Judged(List.of(), List.of(), List.of(), ahead);
     }
     List<InterruptedData> leaderless =
@@ -232,7 +238,8 @@ final class Coordinator {
     ReplicaEnd end = ReplicaEnd.of(replica, inSyncMs, interrupted);
     List<LostOnAll> losses = ofCluster().lostOnAll(partition, history, interrupted, List.of(end));
 
-    if (losses.stream().noneMatch(LostOnAll::isOpen)) {
+    losses.stream().filter(LostOnAll::isOpen).forEach(each -> asked.add(each.producerId()));
+    if (asked.isEmpty()) {
       return new LostOnAllCheck.Judged(losses, List.of(), leaderless, ahead);
     }
     ReplicaFacts facts =
@@ -240,6 +247,7 @@ final class Coordinator {
     Optional<ShortIsr> shortIsr = ShortIsr.of(partition, metadata, GivenConfig.NONE);
     List<Outlook> open =
         facts.open().stream()
+            .filter(data -> asked.contains(data.producerId()))
             .map(data -> ofCluster().of(source, facts, shortIsr, losses, data, false).outlook())
             .toList();
     if (open.stream().anyMatch(each -> !each.lostOnAll().isEmpty())) {

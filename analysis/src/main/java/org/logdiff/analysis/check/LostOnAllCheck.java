@@ -39,11 +39,14 @@ final class LostOnAllCheck implements BatchCheck {
   private InterruptionScan scan;
 
   interface Judge {
-    Judged of(List<InterruptedData> interrupted) throws IOException;
+    /**
+     * @param mayBeJoined further producers whose open data needs an outlook
+     */
+    Judged of(List<InterruptedData> interrupted, Set<Long> mayBeJoined) throws IOException;
   }
 
   /**
-   * @param outlooks of the open transactions among the losses
+   * @param outlooks of the open transactions that may have lost a marker
    * @param leaderless the data after which the partition may have had no leader
    * @param endedAhead the data that is open only because the replica lags, and is judged on a
    *     longer log
@@ -117,7 +120,9 @@ final class LostOnAllCheck implements BatchCheck {
       scan = scanFrom(context.replica().logEndOffset(), state);
     }
     state.open().forEach(this::catchUp);
-    Judged judged = judge.of(scan.finish(context.replica()));
+    Judged judged =
+        judge.of(
+            scan.finish(context.replica()), JoinedRecords.suspectsIn(context.replica(), state));
     for (LostOnAll loss :
         LostOnAllFindings.confirmed(judged.losses(), judged.outlooks()).toList()) {
       findings.removeIf(finding -> isExplainedBy(loss, finding));
@@ -156,6 +161,7 @@ final class LostOnAllCheck implements BatchCheck {
     new LostOnAllFindings(context.partition(), context.topicId(), List.of(context.replica()))
         .of(isInDoubt.get(false), judged.outlooks())
         .forEach(findings::add);
+    judged.outlooks().forEach(each -> JoinedRecords.report(each, findings));
   }
 
   private static boolean isAbout(InterruptedData data, Finding finding) {
@@ -173,8 +179,7 @@ final class LostOnAllCheck implements BatchCheck {
    * This replica may have missed a marker of the other type, which has ended the data elsewhere.
    */
   private static boolean mayHarmOthers(LostOnAll loss, WalkedLog state) {
-    return loss.mayBeHarmless()
-        && state.gaps().intersects(loss.offsets().last() + 1, loss.nextMarker().offset());
+    return loss.mayBeHarmless() && loss.mayHaveEndedIn(state.gaps());
   }
 
   private static boolean isExplainedBy(LostOnAll loss, Finding finding) {

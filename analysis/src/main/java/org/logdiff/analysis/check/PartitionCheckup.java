@@ -307,9 +307,13 @@ final class PartitionCheckup {
               notes::add,
               LeaderHistory.of(metadata, target.source().partition(), List.of(target.source()))
                   .showsSkips(),
-              interrupted ->
+              (interrupted, mayBeJoined) ->
                   coordinator.lostOnAll(
-                      target.source(), findings.context().replica(), metadata, interrupted)));
+                      target.source(),
+                      findings.context().replica(),
+                      metadata,
+                      interrupted,
+                      mayBeJoined)));
       checks.add(new StoredOffsetsCheck(findings, target.source()));
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));
     }

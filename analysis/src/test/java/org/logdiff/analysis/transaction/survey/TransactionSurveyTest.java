@@ -27,6 +27,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.plan.Action;
@@ -110,11 +112,33 @@ class TransactionSurveyTest {
         Progress.NONE);
   }
 
-  private boolean hangsByCheck(WrittenBroker broker) throws IOException {
+  private CheckReport check(WrittenBroker broker) throws IOException {
     return Checkup.run(
-            CheckRequest.builder().broker(write(broker).get(0).get(0)).build(), Progress.NONE)
-        .partitions()
-        .stream()
+        CheckRequest.builder().broker(write(broker).get(0).get(0)).build(), Progress.NONE);
+  }
+
+  private static List<Detail.Timeout> timeoutsIn(CheckReport report) {
+    return report.partitions().stream()
+        .flatMap(each -> each.findings().stream())
+        .flatMap(each -> Stream.ofNullable(each.detail().timeout()))
+        .toList();
+  }
+
+  /** The other steps are about the files that a written broker lacks. */
+  private static List<ActionType> stepsAboutProducers(CheckReport report) {
+    return Checkup.resultOf(report).plan().actions().stream()
+        .filter(
+            action ->
+                action.targets().stream()
+                    .flatMap(each -> each.findings().stream())
+                    .anyMatch(each -> each.producerId() != null))
+        .map(Action::type)
+        .filter(type -> type != ClusterAction.START_BROKER)
+        .toList();
+  }
+
+  private boolean hangsByCheck(WrittenBroker broker) throws IOException {
+    return check(broker).partitions().stream()
         .flatMap(partition -> partition.findings().stream())
         .anyMatch(finding -> finding.kind() == FindingKind.HANGING_TRANSACTION);
   }
@@ -262,8 +286,13 @@ class TransactionSurveyTest {
       List<ActionType> steps = List.of(Note.SAVE_OPEN_RECORDS, Note.FIND_OUTCOME);
       assertOutlook(Reason.BEGAN_EARLIER, steps, broker, broker);
       assertEquals(steps, steps(Comparison.resultOf(compare(broker)).plan()));
+      assertEquals(steps, stepsAboutProducers(check(broker)));
+      Action last = Comparison.resultOf(compare(broker)).plan().actions().get(1);
+      assertTrue(PlanWords.of(last).title().contains("do not restart its producer yet"));
     }
-    assertOutlook(Reason.RUNNING, WAIT, begun(0).outage().data(0, 31));
+    WrittenBroker survivor = begun(0).outage().data(0, 31);
+    assertOutlook(Reason.RUNNING, WAIT, survivor);
+    assertEquals(List.of(), timeoutsIn(check(survivor)));
   }
 
   @Test
@@ -320,9 +349,12 @@ class TransactionSurveyTest {
         ComparisonReport comparison = compare(broker);
         assertEquals(Optional.of(timeout), survey.blocked().get(0).worst().timeout());
         assertEquals(timeout, comparison.partitions().get(0).findings().get(0).detail().timeout());
+        CheckReport check = check(broker);
+        assertEquals(List.of(timeout), timeoutsIn(check));
         assertNotEquals(Verdict.CONSISTENT, comparison.verdict());
         for (List<ActionType> steps :
             List.of(
+                stepsAboutProducers(check),
                 steps(Comparison.resultOf(comparison).plan()),
                 steps(OpenTransactionResults.of(EvidenceView.shared(), survey).plan()))) {
           assertEquals(Note.SAVE_OPEN_RECORDS, steps.get(0), steps::toString);
