@@ -65,6 +65,7 @@ class PlannedStopsTest {
       String text = PlanWords.of(rebuild).instructions().toString();
       assertEquals(isHarmed, text.contains("foo-0 will be below min.insync.replicas"), text);
       assertTrue(text.contains("--at-min-isr-partitions"), text);
+      assertEquals(isHarmed, PlanWords.of(rebuild).title().contains("foo-0 will refuse acks=all"));
     }
   }
 

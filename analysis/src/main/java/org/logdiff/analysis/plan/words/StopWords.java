@@ -65,6 +65,9 @@ record StopWords(Stop stop) {
    * harmed.
    */
   String remark() {
+    if (stop.losesQuorum()) {
+      return "; the KRaft controllers lose their majority during the stop";
+    }
     List<ClusterIsrs.Isr> all = stop.harmed().values().stream().flatMap(List::stream).toList();
     return all.isEmpty()
         ? ""
