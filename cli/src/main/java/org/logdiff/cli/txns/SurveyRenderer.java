@@ -102,7 +102,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       }
     }
     if (worst.isEmpty()) {
-      return " All had only just begun, and need no step.";
+      return " All had only just begun, and need no step unless consumers keep waiting.";
     }
     String timeouts = Timeouts.headline(byProducer.values());
     List<String> clauses = new ArrayList<>();
