@@ -68,9 +68,12 @@ public record ComparedInterruptions(
             .map(InterruptedData::producerId)
             .collect(Collectors.toCollection(HashSet::new));
     suspects.addAll(events.withUnendedEpochFrom(startsAfterEmptyEpochs()));
+    // This scan does not see the markers that have ended the other producers' deleted data.
     return suspects.isEmpty()
         ? List.of()
-        : scan(false, 0, (scan, visitor) -> events.forEachOf(suspects::contains, visitor));
+        : scan(false, 0, (scan, visitor) -> events.forEachOf(suspects::contains, visitor)).stream()
+            .filter(each -> suspects.contains(each.producerId()))
+            .toList();
   }
 
   /** Where a leader epoch follows one without batches. Empty for a log without gaps. */

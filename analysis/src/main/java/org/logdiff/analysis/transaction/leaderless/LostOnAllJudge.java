@@ -119,16 +119,18 @@ public record LostOnAllJudge(
    */
   private long copiedUpToOffset(InterruptedData data) {
     long copiedMs = log.currentAsOfMs(data.producerId());
-    return LongStream.concat(
-            LongStream.of(ClockSkew.lastMarkerBy(copiedMs, data.batches())),
-            data.stretches().stream()
-                .filter(
-                    each ->
-                        history.outagesAfter(each).stream()
-                            .anyMatch(outage -> outage.fromMs() <= copiedMs))
-                .mapToLong(each -> each.offsets().last()))
-        .max()
-        .orElse(-1);
+    long byClocks =
+        LongStream.concat(
+                LongStream.of(ClockSkew.lastMarkerBy(copiedMs, data.batches())),
+                data.stretches().stream()
+                    .filter(
+                        each ->
+                            history.outagesAfter(each).stream()
+                                .anyMatch(outage -> outage.fromMs() <= copiedMs))
+                    .mapToLong(each -> each.offsets().last()))
+            .max()
+            .orElse(-1);
+    return ends.stream().mapToLong(end -> end.newFromOffset() - 1).reduce(byClocks, Math::min);
   }
 
   /** Splits the data wherever one transaction has certainly ended. */

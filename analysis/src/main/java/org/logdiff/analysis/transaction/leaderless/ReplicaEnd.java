@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -17,6 +18,8 @@ import org.logdiff.analysis.report.OffsetRange;
  *
  * @param nodeId -1 if unknown
  * @param inSyncMs when the replica was last known to be in the ISR; -1 if that is unknown
+ * @param newFromOffset the batches from here on were committed after logdiff had turned to fetching
+ *     the coordinators' logs; {@code Long.MAX_VALUE} if that is unknown
  * @param epochsAfterData by the last offset of interrupted data that a gap follows, the leader
  *     epoch of the next offset
  * @param keptData the last offsets of that data, if this replica still has any of its batches
@@ -27,6 +30,7 @@ public record ReplicaEnd(
     long logEndOffset,
     long inSyncMs,
     boolean isFetched,
+    long newFromOffset,
     boolean isStoppedCleanly,
     Map<Long, Integer> epochsAfterData,
     Set<Long> keptData,
@@ -52,6 +56,11 @@ public record ReplicaEnd(
         replica.logEndOffset(),
         inSyncMs,
         replica.fetched().isPresent(),
+        replica
+            .fetched()
+            .map(FetchedReplica::earlier)
+            .map(FetchedReplica.EarlierHighWatermark::offset)
+            .orElse(Long.MAX_VALUE),
         replica.lastStop().isKnownClean(),
         Map.copyOf(epochs),
         Set.copyOf(kept),

@@ -92,6 +92,7 @@ public final class TransactionLife {
     HANGING_IN_CLUSTER,
     HANGING_IN_CLUSTER_UNDECIDED,
     LATE_DATA_TAKEN_FOR_RUNNING,
+    YOUNG_AT_CRASH,
     DELETED_AND_LEFT_TO_THE_COMPARISON,
     OUTCOMES_LEFT_TO_THE_OWNER,
     MARKERS_PLANNED_BY_LIVE_COMPARISON,
@@ -128,6 +129,12 @@ public final class TransactionLife {
   private final List<Runnable> atEnd = new ArrayList<>();
   private int fetches;
   private long copiesBeganAt;
+
+  /**
+   * Earlier if only a crashed broker is given. Nothing in its files shows how long ago the crash
+   * was.
+   */
+  private long filesEndAt;
 
   /**
    * A replica as logdiff got it.
@@ -265,6 +272,11 @@ public final class TransactionLife {
     List<Integer> given = new ArrayList<>(ModelCluster.BROKERS);
     Collections.shuffle(given, random);
     given = given.subList(0, cluster.pick(List.of(1, 2, 3, 3, 3)));
+    filesEndAt =
+        given.stream()
+            .mapToLong(node -> cluster.stoppedAt.getOrDefault(node, cluster.now))
+            .max()
+            .orElseThrow();
     boolean hasMetadata = random.nextInt(4) > 0;
     int pace = random.nextInt(3);
     List<List<Path>> directories = new ArrayList<>();
@@ -620,7 +632,9 @@ public final class TransactionLife {
             && typesFor(plan, log).stream()
                 .allMatch(Set.of(Note.WAIT_FOR_TRANSACTION, Note.SAVE_OPEN_RECORDS)::contains));
     count(
-        Count.WRONG_YOUNG,
+        !isOfCluster && filesEndAt - first.at() <= YoungTransactions.MOST_AGE_MS + CLOCKS_APART_MS
+            ? Count.YOUNG_AT_CRASH
+            : Count.WRONG_YOUNG,
         outlook.isYoung()
             && hangs
             && (isOfCluster ? replica.at() : copiesBeganAt) - first.at()

@@ -28,10 +28,11 @@ class TransactionLifeTest {
   /**
    * Rare histories: late data on a broker that stops before it is asked again, late data under a
    * Prepare while the clocks differ, a beginning that only a snapshot at the log start shows, and a
-   * metadata log that is copied long after the partition.
+   * metadata log that is copied long after the partition. In 241, a transaction's marker is the
+   * first batch of the log. In the last two, a marker comes between the fetches of a comparison.
    */
   @ParameterizedTest
-  @ValueSource(ints = {1011, 1020, 1873, 3055})
+  @ValueSource(ints = {1011, 1020, 1873, 3055, 241, -26161294, -26161142})
   void rareHistories(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());
