@@ -47,6 +47,11 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   private Attempt last;
 
   /**
+   * Whether the last attempt was at the present part, and no coordinator's log was fetched since.
+   */
+  private boolean areCoordinatorLogsUnchanged;
+
+  /**
    * @param ofEarlierWitnesses the notes that belong to results which were kept from an earlier
    *     attempt
    */
@@ -97,6 +102,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   @Override
   public ComparisonReport compareAgain(List<Path> fetched, Set<TopicPartition> replaced) {
     boolean hasNewWitness = hasCoordinatorLog(replaced);
+    areCoordinatorLogsUnchanged &= !hasNewWitness;
     return reportOf(
         examine(
             request,
@@ -130,9 +136,12 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
     fetched.forEach(directory -> all.add(List.of(directory)));
     ClusterComparison cluster =
         new ClusterComparison(view, asked.withDirectories(all), memory, scope);
-    if (last != null && !hasCoordinatorLog(last.partitions()) && !hasCoordinatorLog(part)) {
+    if (last != null
+        && (areCoordinatorLogsUnchanged
+            || !(hasCoordinatorLog(last.partitions()) || hasCoordinatorLog(part)))) {
       cluster.witnesses().shareCoordinatorLogOf(last.cluster().witnesses());
     }
+    areCoordinatorLogsUnchanged = true;
     SortedMap<TopicPartition, Unfinished> results = new TreeMap<>();
     if (last != null) {
       last.examined().partitions().stream()
@@ -156,7 +165,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
     return cluster;
   }
 
-  /** The files of a part can be replaced or deleted, so what was read from them is not reused. */
+  /** The files of a part can be replaced or deleted, so another part reads them again. */
   private static boolean hasCoordinatorLog(Set<TopicPartition> part) {
     return part.stream().anyMatch(each -> each.topic().equals(TransactionCoordinatorLog.TOPIC));
   }
@@ -189,6 +198,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
 
   @Override
   public List<TopicPartition> accept() {
+    areCoordinatorLogsUnchanged = false;
     last.partitions().forEach(outcomes::remove);
     last.partitions().forEach(uncompared::remove);
     List<TopicPartition> outdated = List.of();
