@@ -187,7 +187,7 @@ public final class StartRenderer {
         brokers.stream()
             .anyMatch(broker -> shutdown(broker, report).equals(Optional.of("unclean")));
     List<String> sentences = new ArrayList<>(List.of(agreement(report)));
-    sentences.addAll(gaps.unfetchedTopics());
+
     sentences.add("Nothing was started." + (isUnclean ? " There was an unclean shutdown." : ""));
     if (longest.estimatedMs() >= NOTICED_MS) {
       sentences.add(

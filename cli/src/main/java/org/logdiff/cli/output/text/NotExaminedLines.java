@@ -27,6 +27,11 @@ public final class NotExaminedLines {
     final Set<String> items = new LinkedHashSet<>();
     boolean isDoubtAboutKey;
 
+    /** As {@code PartitionLister} notes it, also in the manifests of stored copies. */
+    boolean isOfUnfetchedTopics() {
+      return items.contains("the topics that are not compacted");
+    }
+
     /** With its colon; empty if the reason says everything. */
     String subject() {
       String where =
@@ -122,10 +127,9 @@ public final class NotExaminedLines {
         .toList();
   }
 
-  /** As {@code PartitionLister} notes it, also in the manifests of stored copies. */
-  public List<String> unfetchedTopics() {
-    return skipped.values().stream()
-            .anyMatch(each -> each.items.contains("the topics that are not compacted"))
+  /** A sentence for the top of the screen, where no other note can crowd it out. */
+  List<String> unfetchedTopics() {
+    return skipped.values().stream().anyMatch(Alike::isOfUnfetchedTopics)
         ? List.of(
             "Topics that are not compacted were "
                 + (isOfStart
@@ -134,7 +138,10 @@ public final class NotExaminedLines {
         : List.of();
   }
 
-  /** The same without the {@link #controllerRefusals}, and without the {@link #leftOut} ones. */
+  /**
+   * The same without the {@link #controllerRefusals}, the {@link #unfetchedTopics} and the {@link
+   * #leftOut} ones.
+   */
   NotExaminedLines withoutUnusedInput() {
     NotExaminedLines others = new NotExaminedLines();
     others.isOfStart = isOfStart;
@@ -142,6 +149,7 @@ public final class NotExaminedLines {
     others.skipped.putAll(skipped);
     others.remarks.putAll(remarks);
     others.skipped.keySet().removeIf(this::isControllerRefusal);
+    others.skipped.values().removeIf(Alike::isOfUnfetchedTopics);
     return others;
   }
 

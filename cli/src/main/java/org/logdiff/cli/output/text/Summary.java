@@ -22,11 +22,13 @@ public record Summary(
     List<String> failures,
     NotExaminedLines notExamined) {
   public Summary {
-    // Findings crowd the notes out of the screen, and their list would look complete.
-    List<String> unfetched =
-        causes.hasErrorsOrWarnings() ? notExamined.unfetchedTopics() : List.of();
+
     coverage =
-        Stream.of(notExamined.leftOut(), notExamined.controllerRefusals(), unfetched, coverage)
+        Stream.of(
+                notExamined.leftOut(),
+                notExamined.controllerRefusals(),
+                notExamined.unfetchedTopics(),
+                coverage)
             .flatMap(List::stream)
             .toList();
     notExamined = notExamined.withoutUnusedInput();

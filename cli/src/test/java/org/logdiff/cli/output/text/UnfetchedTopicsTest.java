@@ -12,12 +12,12 @@ import org.logdiff.cli.console.Paint.Style;
 
 class UnfetchedTopicsTest {
   @Test
-  void aVerdictWithFindingsSaysThatTopicsWereLeftOut() {
+  void everyVerdictSaysThatTopicsWereLeftOut() {
     Finding error = new FindingBuilder(FindingKind.DAMAGED_BATCH, "", "k1", "").at(5).build();
     assertEquals(
         List.of("Topics that are not compacted were left out; name them with --topic."),
         belowVerdict(List.of(error)));
-    assertEquals(List.of(), belowVerdict(List.of()));
+    assertEquals(belowVerdict(List.of(error)), belowVerdict(List.of()));
   }
 
   private static List<String> belowVerdict(List<Finding> findings) {
