@@ -103,6 +103,8 @@ public record Detail(
     OPEN_ON_ALL_REPLICAS,
     /** The producer runs a later transaction, whose marker will end the open one too. */
     JOINS_LATER_TRANSACTION,
+    /** The metadata log was not given, and its times without a leader may decide the outcome. */
+    METADATA_MAY_DECIDE,
     /** The coordinator runs the open transaction, and is not late. */
     MAY_BE_RUNNING,
 

@@ -62,6 +62,8 @@ public enum Provision {
   RESTORE_JOB_MEANWHILE(Note.SAVE_OPEN_RECORDS),
   /** A restart aborts the later transaction, and the older records with it. */
   KEEP_PRODUCER_RUNNING(Note.FIND_OUTCOME),
+  ADD_METADATA_LOG(Note.FIND_OUTCOME),
+  ADD_CONTROLLERS(Note.FIND_OUTCOME),
   /** No coordinator is known to write the marker, and no earlier step saves the records. */
   SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
@@ -208,6 +210,16 @@ public enum Provision {
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case RESTORE_JOB_BEFORE_TIMEOUT ->
           target -> target.details().anyMatch(each -> each.timeout() != null);
+      case ADD_METADATA_LOG ->
+          target -> target.details().anyMatch(each -> each.has(Detail.Fact.METADATA_MAY_DECIDE));
+      case ADD_CONTROLLERS ->
+          target ->
+              target
+                  .details()
+                  .anyMatch(
+                      each ->
+                          each.has(Detail.Fact.METADATA_MAY_DECIDE)
+                              && each.has(Detail.Fact.FROM_RUNNING_BROKER));
       case KEEP_PRODUCER_RUNNING ->
           target ->
               target.details().anyMatch(each -> each.has(Detail.Fact.JOINS_LATER_TRANSACTION));

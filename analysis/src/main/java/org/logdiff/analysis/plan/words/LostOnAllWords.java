@@ -24,7 +24,7 @@ record LostOnAllWords(Subject subject) {
     return new AdviceBuilder(
             subject.isBrief()
                 ? "Keep the producer from writing to "
-                    + new Subject(subject.action(), subject.alike()).partitions()
+                    + subject.namedPartitions()
                     + " until the repair ends"
                 : "Keep the transaction's producer from writing to "
                     + subject.partitions()

@@ -82,6 +82,14 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
     return isBrief && names.size() > 1 ? names.size() + " partitions" : few(names, "partitions");
   }
 
+  /**
+   * With names even in a brief title, because the step would do harm in the partitions of another
+   * step.
+   */
+  String namedPartitions() {
+    return few(targets().stream().map(Target::partition).distinct().toList(), "partitions");
+  }
+
   /** Those for which the planner has made a provision. */
   String partitions(Provision provision) {
     return few(

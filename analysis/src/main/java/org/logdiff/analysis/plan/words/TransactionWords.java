@@ -33,7 +33,7 @@ record TransactionWords(Subject subject) {
     AdviceBuilder advice =
         new AdviceBuilder(
                 "Abort the open transaction in "
-                    + subject.partitions()
+                    + subject.namedPartitions()
                     + ", only if it is open on all replicas; that discards its records")
             .say(
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
@@ -212,12 +212,14 @@ record TransactionWords(Subject subject) {
   Advice stopProducer() {
     return new AdviceBuilder(
             "If the old records in "
-                + subject.partitions()
+                + subject.namedPartitions()
                 + " must stay hidden, stop their producer before it commits; do not abort them by hand")
         .say(
             "They were never committed, but the same producer now runs another transaction in that partition, and one marker will end both. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
         .say(
             "Kill or restart the application that has the transactional id. The coordinator then aborts both, and the application does the work of its transaction again.")
+        .say(
+            "A job that commits its last transaction on a restore, as Flink does, would expose the old records then. Either accept that, or restore it only after the timeout, and have the newer records sent again.")
         .build();
   }
 
@@ -259,11 +261,18 @@ record TransactionWords(Subject subject) {
   Advice findOutcome() {
     return new AdviceBuilder(
             "Find out whether the open transaction in "
-                + subject.partitions()
-                + " was committed; do not abort it before"
+                + subject.namedPartitions()
+                + " was committed"
+                + (subject.has(Provision.ADD_CONTROLLERS)
+                    ? ", first with --bootstrap-controller"
+                    : "")
+                + "; do not abort it before"
                 + (subject.has(Provision.KEEP_PRODUCER_RUNNING)
                     ? ", and do not restart its producer yet"
                     : ""))
+        .sayIf(
+            subject.has(Provision.ADD_METADATA_LOG),
+            "The metadata log may decide. So first repeat this run with whole log dirs, or with --bootstrap-controller for a running cluster, and follow that plan.")
         .say(
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If all of them are deleted, either marker releases the consumers.",
             exports())

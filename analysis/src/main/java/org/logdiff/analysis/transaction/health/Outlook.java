@@ -128,7 +128,7 @@ public record Outlook(
               FINISHED,
               MAY_BE_COMMITTED,
               MARKER_LOST_EARLIER ->
-              !Boolean.FALSE.equals(isCommitted);
+              !Boolean.FALSE.equals(isCommitted) || hasLaterData();
           // Without a change of leader, the marker is probably just beyond the end of the copy.
           case ENDED_AFTER_COPY ->
               data.has(OpenData.Sign.MARKER_MAY_BE_LOST) && !Boolean.FALSE.equals(isCommitted);
@@ -235,6 +235,7 @@ public record Outlook(
             .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
             .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
+            .with(Fact.METADATA_MAY_DECIDE, testimony.needsMetadata())
             .withTimeout(timeout().orElse(null))
             .withShortIsrs(shortIsrs);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);

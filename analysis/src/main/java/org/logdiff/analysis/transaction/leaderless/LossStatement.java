@@ -138,7 +138,9 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
         : new Testimony(
             new SecondWitnesses(suspect).testimony(),
             isVetoed,
-            mayMetadataDecide && suspect.stretches().get(0).isAtLogEnd());
+            mayMetadataDecide
+                && (suspect.stretches().get(0).isAtLogEnd()
+                    || doubt == Doubt.MAY_HAVE_JOINED_NEXT));
   }
 
   private List<CoordinatorEntry> entriesOf(LoggedTransaction owner) {

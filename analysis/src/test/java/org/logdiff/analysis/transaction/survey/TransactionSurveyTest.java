@@ -289,6 +289,9 @@ class TransactionSurveyTest {
       assertEquals(steps, stepsAboutProducers(check(broker)));
       Action last = Comparison.resultOf(compare(broker)).plan().actions().get(1);
       assertTrue(PlanWords.of(last).title().contains("do not restart its producer yet"));
+      assertEquals(
+          broker.equals(whole),
+          PlanWords.of(last).instructions().toString().contains("--bootstrap-controller"));
     }
     WrittenBroker survivor = begun(0).outage().data(0, 31);
     assertOutlook(Reason.RUNNING, WAIT, survivor);
@@ -329,6 +332,17 @@ class TransactionSurveyTest {
         Reason.MARKER_LOST_ON_ALL_REPLICAS,
         List.of(
             Note.SAVE_OPEN_RECORDS, Note.KEEP_COMMITTED_TRANSACTION, Note.COMMIT_LATER_TRANSACTION),
+        broker,
+        broker);
+  }
+
+  @Test
+  void theNewerRecordsAreSavedBeforeTheirProducerIsStopped() throws IOException {
+    WrittenBroker broker =
+        begun(2).decided(false, 1, 20).outage().entry(ONGOING, 1, 30).data(1, 31);
+    assertOutlook(
+        Reason.MARKER_LOST_ON_ALL_REPLICAS,
+        List.of(Note.SAVE_OPEN_RECORDS, Note.STOP_PRODUCER),
         broker,
         broker);
   }
