@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.PartitionFacts;
@@ -71,11 +72,14 @@ class RepairsTest {
                 + (hasExpired ? "start 1 | " : "")
                 + ABORT_MISSED
                 + " | leader 2");
-    RepairCheck check = new RepairCheck(new RealLife(history, 0), 0, Knowledge.METADATA);
+    RealLife life = new RealLife(history, 0);
+    RepairCheck check = new RepairCheck(life, 0, Knowledge.METADATA);
     List<ActionType> types = check.plan().actions().stream().map(Action::type).toList();
     assertEquals(hasExpired, types.contains(ApplicationAction.RESEND_KEYS), types::toString);
     assertEquals(!hasExpired, types.contains(ClusterAction.WRITE_FOR_CONSUMERS), types::toString);
     assertEquals(Set.of(), check.problems(0, Operator.Mishap.NONE, null));
+    Assessment partition = check.plan().actions().get(0).assessments().get(0);
+    assertEquals(hasExpired, life.savedKeys(partition).get(0).proposal().isEmpty());
   }
 
   /** Its COMMIT is only on a replica that an earlier transaction holds up. */

@@ -219,7 +219,7 @@ public final class Assessment {
    * removed its committed value. Nobody has deleted such a key, so a tombstone would remove a right
    * value from the consumers' stores.
    */
-  private boolean mayAbortedRecordsHideExpiredValues() {
+  public boolean mayAbortedRecordsHideExpiredValues() {
     if (!mayBeWritten()
         || disputes().keys().isEmpty()
         || replicas().stream().noneMatch(this::lacksMarker)) {
@@ -227,8 +227,7 @@ public final class Assessment {
     }
     List<Integer> correct = correct().stream().map(replicas()::indexOf).toList();
     return correct.stream().anyMatch(r -> facts().replicas().get(r).logStartOffset() > 0)
-        && disputes().keys().stream()
-            .anyMatch(key -> correct.stream().allMatch(r -> key.committed().get(r).offset() < 0));
+        && disputes().keys().stream().anyMatch(key -> key.isAbsentFrom(correct));
   }
 
   /** Whether the files prove of every key that it was deleted, and nothing else is wrong. */

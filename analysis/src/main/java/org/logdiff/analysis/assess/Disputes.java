@@ -71,6 +71,11 @@ public record Disputes(
       return committed.get(replica).isValue() || open.get(replica).isValue();
     }
 
+    /** Whether some replicas have neither a committed value nor a tombstone. */
+    public boolean isAbsentFrom(List<Integer> replicas) {
+      return replicas.stream().allMatch(r -> committed.get(r).offset() < 0);
+    }
+
     /** Of the key's last record in any replica. */
     public long lastOffset() {
       long last = -1;

@@ -160,7 +160,9 @@ public final class Decisions {
   /** The plan's evidence usually shows more of the past than the backup, so the plan proposes. */
   public Optional<Decision> proposal(SavedKey key) {
     Ruling compared = ofComparison(key);
-    if (compared.ground() != Ground.NO_ANSWER) {
+    boolean isUnprovenDeletion =
+        isOnlyReplicaProven(key) && compared.decision().filter(Decision::deletes).isPresent();
+    if (compared.ground() != Ground.NO_ANSWER && !isUnprovenDeletion) {
       return compared.decision();
     }
     return partitionOf(key)

@@ -36,6 +36,7 @@ final class Proposals {
   private final List<Integer> trusted;
 
   private final boolean isWholeDifference;
+  private final boolean mayValuesHaveExpired;
   private final Basis basis;
   private final OutdatedValues outdated;
   private final Optional<ProposalRuns> runs;
@@ -48,6 +49,7 @@ final class Proposals {
     outdated = new OutdatedValues(partition);
     this.partition = partition;
     isWholeDifference = KeyRepair.differsOnlyInKeys(partition);
+    mayValuesHaveExpired = partition.mayAbortedRecordsHideExpiredValues();
     deleted = rowsOf(partition.deletedKeys(), rows);
     probablyDeleted = rowsOf(partition.findings(FindingKind.LOST_TOMBSTONE), rows);
 
@@ -86,7 +88,9 @@ final class Proposals {
   }
 
   private Optional<Long> byCause(Disputes.Key key, int row) {
-    if (!isWholeDifference || withoutLikelyCause.get(row)) {
+    boolean mayOnlyHaveExpired =
+        mayValuesHaveExpired && !probablyDeleted.get(row) && key.isAbsentFrom(trusted);
+    if (!isWholeDifference || withoutLikelyCause.get(row) || mayOnlyHaveExpired) {
       return Optional.empty();
     }
     return partition.correct().isEmpty() && probablyDeleted.get(row)
