@@ -64,7 +64,8 @@ public final class Decisions {
     }
     Ruling compared = ofComparison(key);
     if (compared.decision().filter(each -> contradictsList(key, each.deletes())).isPresent()) {
-      return Ruling.undecided(Ground.LIST_AGAINST_COMPARISON);
+      return Ruling.undecided(
+          isUnprovenDeletion(key, compared) ? Ground.OUTDATED : Ground.LIST_AGAINST_COMPARISON);
     } else if (compared.ground() != Ground.NO_ANSWER
         && !(isOnlyReplicaProven(key) && store.has(key, Mark.UNLISTED))) {
       return compared;
@@ -115,6 +116,10 @@ public final class Decisions {
         && partition.plan().filter(plan -> plan.basis() == RepairScope.Basis.PER_KEY).isPresent();
   }
 
+  private boolean isUnprovenDeletion(SavedKey key, Ruling compared) {
+    return isOnlyReplicaProven(key) && compared.decision().filter(Decision::deletes).isPresent();
+  }
+
   private boolean contradictsList(SavedKey key, boolean deletes) {
     return store.has(key, deletes ? Mark.LISTED : Mark.UNLISTED);
   }
@@ -160,9 +165,8 @@ public final class Decisions {
   /** The plan's evidence usually shows more of the past than the backup, so the plan proposes. */
   public Optional<Decision> proposal(SavedKey key) {
     Ruling compared = ofComparison(key);
-    boolean isUnprovenDeletion =
-        isOnlyReplicaProven(key) && compared.decision().filter(Decision::deletes).isPresent();
-    if (compared.ground() != Ground.NO_ANSWER && !isUnprovenDeletion) {
+
+    if (compared.ground() != Ground.NO_ANSWER && !isUnprovenDeletion(key, compared)) {
       return compared.decision();
     }
     return partitionOf(key)

@@ -267,6 +267,14 @@ class GateTest {
   }
 
   @Test
+  void aListedKeyThatSuchAReplicaLacksContradictsNoProof() throws IOException {
+    save();
+    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 1 1:1:2:true:PER_KEY::\n");
+    assertSays(topic.answer(0, LIST.formatted("one\n")), "outdated or was aborted");
+    assertFalse(topic.decided().containsKey("one"));
+  }
+
+  @Test
   void aScriptsOwnTombstonesAreCheckedAgainstItsBackup() throws IOException {
     save();
     topic.log.append("two", "created again");
