@@ -30,8 +30,13 @@ reassign_with_stopped_broker() {
   "${is_undoing:-false}" ||
     stop "broker $stopped is down, and has a replica of a partition in this step. Check it with logdiff start, start it, and run this again."
   say "Broker $stopped is down, so Kafka's tool refuses these lists. The script sends them to the controller itself."
+  send_lists "$1" "broker $stopped"
+}
+
+# send_lists FILE STOPPED_BROKER_IN_WORDS
+send_lists() {
   (run_writer reassign "$1") ||
-    stop "the lists could not be sent. Start broker $stopped, or give kafka-reassign-partitions.sh the lists above without that broker. Then run this again."
+    stop "the lists could not be sent. Start $2, or give kafka-reassign-partitions.sh the lists above without that broker. Then run this again."
 }
 
 # check_replication TOPICS: stops for a partition that has fewer replicas than before the repair. The

@@ -68,6 +68,10 @@ reassign() {
     return
   elif [ -s "$state/rebuild" ] && tool_said 'Timed out waiting for a node assignment'; then
     # The tool has waited for a broker that was dead, but not yet fenced.
+    if "${may_retry:-false}"; then
+      has_tool_timed_out=true
+      return
+    fi
     show_failure "$work/out" "$work/err"
     describe
     report_writes
@@ -293,6 +297,7 @@ leave_out_sourceless() {
 # The second half of a rebuild, also after an interruption. It never takes a replica away.
 add_broker_again() {
   local topic partition replicas is_moving broker sources whole of_step is_undoing=true
+  local is_retry=${has_tool_timed_out:-false} has_tool_timed_out=false
   read -r _ _ _ broker _ _ of_step <"$state/rebuild"
   awk '{ print $1, $2, $5, $6 }' "$state/rebuild" >"$work/rebuilt"
   look "$work/rebuilt"
@@ -328,7 +333,17 @@ add_broker_again() {
   fi
   if [ -s "$work/whole" ]; then
     show_lists 'replicas again' "$work/whole"
-    reassign "$work/whole"
+    if "$is_retry"; then
+      send_lists "$work/whole" 'the broker that is down'
+    else
+      may_retry=true reassign "$work/whole"
+    fi
+  fi
+  if "$has_tool_timed_out"; then
+    # The leader can have changed during that wait, so the source is checked again.
+    say "A broker has not answered Kafka's tool, and may have just died. The script sends the lists to the controller itself."
+    add_broker_again
+    return
   fi
   [ ! -s "$work/sourceless" ] ||
     stop "no correct replica of $(names "$work/sourceless") is in the ISR, so broker $broker would copy a log that may be wrong. Start the broker that is down, and run this again. Until then, only a lower min.insync.replicas lets the remaining replicas accept writes."

@@ -77,7 +77,7 @@ class SecondFailureTest {
   }
 
   @Test
-  void aDeathThatOnlyTheToolMeetsIsReportedAsAnOutage() throws Exception {
+  void aDeathThatOnlyTheToolMeetsNeedsNoSecondRun() throws Exception {
     cluster.events.put(
         TAKEN_OUT,
         () -> {
@@ -94,8 +94,8 @@ class SecondFailureTest {
                       ? was
                       : ModelCluster.Answer.of(was.out().replace("Isr: 3", "Isr: 1,3")));
         });
-    execute().ends(1, "Writes with acks=all fail in foo-0", "Run this again now");
-    execute().ends(1, "Writes are accepted again");
+    execute().ends(1, "Writes with acks=all fail in foo-0", "Writes are accepted again");
+    assertEquals(List.of(3), List.copyOf(foo.copiedLeaders));
   }
 
   @ParameterizedTest
