@@ -84,6 +84,15 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
     }
   }
 
+  /** 0 if the copy does not show it. */
+  long logStartOffset(String partition, int broker) throws IOException {
+    return fetched(partition, broker).map(FetchedReplica::logStartOffset).orElse(0L);
+  }
+
+  private Optional<FetchedReplica> fetched(String partition, int broker) throws IOException {
+    return FetchedReplica.in(PartitionDirectory.listExisting(view, replica(partition, broker)));
+  }
+
   private Path replica(String partition, int broker) {
     return directories.get(partition).get(broker);
   }
@@ -95,8 +104,7 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
   /** Also says whether a record is gone at or above an offset, other than by retention. */
   boolean readAndFindGap(String partition, int broker, long fromOffset, Records into)
       throws IOException {
-    Optional<FetchedReplica> fetched =
-        FetchedReplica.in(PartitionDirectory.listExisting(view, replica(partition, broker)));
+    Optional<FetchedReplica> fetched = fetched(partition, broker);
     long first = Math.max(fromOffset, fetched.map(FetchedReplica::localStartOffset).orElse(0L));
     LongSummaryStatistics seen = new LongSummaryStatistics();
     read(

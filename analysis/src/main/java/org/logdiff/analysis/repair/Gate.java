@@ -216,6 +216,9 @@ public final class Gate {
         && !decision.deletes()
         && logs.filter(each -> each.mayBeDeletedSince(key)).isPresent()) {
       return Concern.MAY_BE_DELETED_SINCE;
+    } else if (means == Means.WRITE
+        && logs.filter(each -> each.wouldRestorePurgedValue(key, decision)).isPresent()) {
+      return Concern.BELOW_LOG_START;
     }
     Optional<Decision> proposal = decisions.proposal(key);
     if (ruling.isOfOwners() && proposal.isPresent() && !proposal.get().equals(decision)) {
@@ -275,7 +278,8 @@ public final class Gate {
     if (isWritten || change.means() == Means.REBUILD) {
       boolean isNew =
           !store.released(key).equals(ruling.decision())
-              || (concern == Concern.PARTITIONS_ADDED && !store.has(key, Mark.WRITTEN));
+              || ((concern == Concern.PARTITIONS_ADDED || concern == Concern.BELOW_LOG_START)
+                  && !store.has(key, Mark.WRITTEN));
       hasNews |= isNew || (isWritten && !store.has(key, Mark.WRITTEN));
       hasNewAnswers |= isNew && ruling.isOfOwners();
       needsApproval |=

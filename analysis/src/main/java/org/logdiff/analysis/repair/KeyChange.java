@@ -32,6 +32,7 @@ public record KeyChange(
   /** The gravest comes first. */
   public enum Concern {
     MAY_BE_DELETED_SINCE,
+    BELOW_LOG_START,
     AGAINST_PROOF,
     AGAINST_PROPOSAL,
     AGAINST_EARLIER_CHANGE,

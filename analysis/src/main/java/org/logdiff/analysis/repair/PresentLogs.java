@@ -23,6 +23,7 @@ public final class PresentLogs {
   private final BitSet likeOurs = new BitSet();
   private final BitSet onceForeign = new BitSet();
   private final Set<String> compacted = new HashSet<>();
+  private final Map<String, Long> logStartOffsets = new HashMap<>();
 
   /** Whether all that a producer has written could be the work of a script's writer. */
   private final Map<Long, Boolean> mayBeWriter = new HashMap<>();
@@ -54,6 +55,7 @@ public final class PresentLogs {
       throws IOException {
     String name = partition.name();
     int leader = copies.leaderOf(partition);
+    logStartOffsets.put(name, copies.logStartOffset(name, leader));
     for (int broker : copies.brokersOf(name)) {
       Copies.Records notes =
           (found, isCommitted) -> {
@@ -103,6 +105,16 @@ public final class PresentLogs {
   /** Whether records are gone that were written after the keys were saved. */
   boolean isCompacted(String partition) {
     return compacted.contains(partition);
+  }
+
+  /**
+   * Whether the log start has passed the decided value. If it has passed all saved records of the
+   * key, the writer skips the key anyway.
+   */
+  boolean wouldRestorePurgedValue(SavedKey key, Decision decision) {
+    long logStartOffset = logStartOffsets.get(key.partitionName());
+    return logStartOffset < key.sinceOffset()
+        && decision.kept(key).filter(each -> each.offset() < logStartOffset).isPresent();
   }
 
   public boolean hasNewerRecord(SavedKey key) {

@@ -199,6 +199,8 @@ final class ChangeText {
     return switch (concern) {
       case MAY_BE_DELETED_SINCE ->
           "the log cannot show whether the key was deleted meanwhile, so the topic's team must have looked today";
+      case BELOW_LOG_START ->
+          "the write brings back a value that retention or DeleteRecords has removed";
       case AGAINST_PROOF -> "the answer contradicts what the comparison has proven";
       case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
       case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier answer or change";

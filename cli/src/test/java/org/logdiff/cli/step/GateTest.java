@@ -511,6 +511,21 @@ class GateTest {
   }
 
   @Test
+  void aValueThatWasPurgedSinceIsNotWrittenWithoutApproval() throws IOException {
+    topic.log.append("one", "older");
+    save();
+    topic.prove(1);
+    topic.editSaved("\"proven\":true", "\"proven\":false");
+    topic.step(0, "decide");
+    assertFalse(topic.needsApproval());
+
+    Files.delete(folder.resolve("store"));
+    topic.startCopiesAt(2);
+    assertSays(topic.step(0, "decide"), "retention or DeleteRecords has removed");
+    assertTrue(topic.needsApproval());
+  }
+
+  @Test
   void aTopicThatHasGrownIsFlaggedOrRefused() throws IOException {
     save();
     Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 50\n");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
@@ -61,6 +62,16 @@ final class SavedTopic implements AutoCloseable {
   void fetch() throws IOException {
     copies = Files.createTempDirectory(folder, "copies");
     run(0, "collect", "--whole", "--bootstrap-server=" + brokers.address(), "--to=" + copies);
+  }
+
+  /** As after DeleteRecords, which the mock lacks. */
+  void startCopiesAt(long offset) throws IOException {
+    for (int broker = 1; broker <= 3; broker++) {
+      Path manifest = copies.resolve("broker-" + broker + "/foo-0/" + FetchedReplica.FILE_NAME);
+      Files.writeString(
+          manifest,
+          Files.readString(manifest).replace("StartOffset\" : 0", "StartOffset\" : " + offset));
+    }
   }
 
   String step(int status, String task, String... options) throws IOException {
