@@ -377,8 +377,11 @@ final class FindingActions {
       case MARKER_LOST_ON_ALL_REPLICAS ->
           hasWrongOutcome(finding) ? ofWrongOutcome(finding) : ofOpenTransaction(finding.detail());
       case START_SKIPS_MARKER -> List.of(Note.START_LEADERS_FIRST);
-      case HANGING_TRANSACTION, LONG_RUNNING_TRANSACTION, OPEN_ON_ALL_REPLICAS ->
-          ofOpenTransaction(finding.detail());
+      case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding.detail());
+      case LONG_RUNNING_TRANSACTION ->
+          finding.detail().timeout() == null
+              ? List.of(Note.LIST_TRANSACTIONS)
+              : ofOpenTransaction(finding.detail());
       case CLEANED_BEYOND_OPEN_TRANSACTION -> List.of(Note.LIST_TRANSACTIONS);
       case SNAPSHOT_AHEAD_OF_OFFSET, SNAPSHOT_MISMATCH -> List.of(MOVE_PRODUCER_SNAPSHOT);
       case LATE_TRANSACTIONAL_DATA, SPLIT_TRANSACTION -> List.of(Note.ASK_ABOUT_TRANSACTION);
