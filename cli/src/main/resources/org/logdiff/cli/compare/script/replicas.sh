@@ -297,7 +297,7 @@ leave_out_sourceless() {
 # The second half of a rebuild, also after an interruption. It never takes a replica away.
 add_broker_again() {
   local topic partition replicas is_moving broker sources whole of_step is_undoing=true
-  local is_retry=${has_tool_timed_out:-false} has_tool_timed_out=false
+  local is_retry=${has_tool_timed_out:-false} has_tool_timed_out=false are_all_sources=true
   read -r _ _ _ broker _ _ of_step <"$state/rebuild"
   awk '{ print $1, $2, $5, $6 }' "$state/rebuild" >"$work/rebuilt"
   look "$work/rebuilt"
@@ -315,6 +315,7 @@ add_broker_again() {
     elif "$is_moving"; then
       stop "$topic-$partition is being reassigned. Run this again afterwards."
     elif [ "$(sorted "$replicas")" = "$(sorted "$(without "$whole" "$broker")")" ]; then
+      has_all "$sources" "$replicas" || are_all_sources=false
       say "$topic $partition $sources" >>"$work/short"
       say "$topic $partition $whole" >>"$work/whole"
     else
@@ -336,11 +337,12 @@ add_broker_again() {
     if "$is_retry"; then
       send_lists "$work/whole" 'the broker that is down'
     else
-      may_retry=true reassign "$work/whole"
+      # A dead source still seems to lead until it is fenced, and then a wrong replica would be copied.
+      may_retry=$are_all_sources reassign "$work/whole"
     fi
   fi
   if "$has_tool_timed_out"; then
-    # The leader can have changed during that wait, so the source is checked again.
+    # The replicas can have changed during that wait, so they are checked again.
     say "A broker has not answered Kafka's tool, and may have just died. The script sends the lists to the controller itself."
     add_broker_again
     return

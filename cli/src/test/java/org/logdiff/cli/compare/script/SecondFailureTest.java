@@ -76,8 +76,7 @@ class SecondFailureTest {
     assertFalse(foo.copiedLeaders.contains(2));
   }
 
-  @Test
-  void aDeathThatOnlyTheToolMeetsNeedsNoSecondRun() throws Exception {
+  private void killBroker1Unfenced() {
     cluster.events.put(
         TAKEN_OUT,
         () -> {
@@ -92,8 +91,25 @@ class SecondFailureTest {
               was ->
                   cluster.refusedOnce.isEmpty()
                       ? was
-                      : ModelCluster.Answer.of(was.out().replace("Isr: 3", "Isr: 1,3")));
+                      : ModelCluster.Answer.of(
+                          was.out()
+                              .replace("Isr: 3", "Isr: 1,3")
+                              .replace("Leader: 3", "Leader: 1")));
         });
+  }
+
+  @Test
+  void noListIsSentWhileAWrongReplicaMayBeAboutToLead() throws Exception {
+    Path script = tools.file("script");
+    Files.writeString(script, Files.readString(script).replace("foo 0 1,3 ", "foo 0 1 "));
+    killBroker1Unfenced();
+    execute().ends(1, "Run this again now");
+    assertFalse(foo.replicas.contains(2));
+  }
+
+  @Test
+  void aDeathThatOnlyTheToolMeetsNeedsNoSecondRun() throws Exception {
+    killBroker1Unfenced();
     execute().ends(1, "Writes with acks=all fail in foo-0", "Writes are accepted again");
     assertEquals(List.of(3), List.copyOf(foo.copiedLeaders));
   }
