@@ -12,6 +12,10 @@ public final class NotExaminedSection {
   private static final int MOST_OPEN = 8;
 
   private static final int MOST_OPEN_IF_TIGHT = 3;
+
+  /** Reasons with more characters than this in all would push the plan off the screen. */
+  private static final int MOST_OPEN_CHARACTERS = 2400;
+
   private static final String MAY_HIDE = "a fault may hide there";
 
   private static final int USUAL_LINES = 5;
@@ -68,11 +72,14 @@ public final class NotExaminedSection {
     if (!open.isEmpty()) {
       page.heading(2, Style.WARNING, "Not examined, so " + consequence + ":");
     }
-    for (String line : open.subList(0, Math.min(open.size(), mostOpen))) {
+    boolean areLong =
+        open.stream().limit(mostOpen).mapToInt(String::length).sum() > MOST_OPEN_CHARACTERS;
+    int shown = Math.min(open.size(), areLong ? MOST_OPEN_IF_TIGHT : mostOpen);
+    for (String line : open.subList(0, shown)) {
       page.item(2, "- ", line);
     }
-    if (open.size() > mostOpen) {
-      page.item(2, "- ", "and " + (open.size() - mostOpen) + " more: see --verbose");
+    if (open.size() > shown) {
+      page.item(2, "- ", "and " + (open.size() - shown) + " more: see --verbose");
     }
     for (String line : detail == Detail.QUIET ? List.<String>of() : gaps.leftOut()) {
       page.paragraph(2, line);
