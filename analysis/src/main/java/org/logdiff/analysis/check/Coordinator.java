@@ -203,6 +203,10 @@ final class Coordinator {
         view, directories, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names, 1);
   }
 
+  JoinedRecords joinedRecordsIn(TopicPartition partition) {
+    return new JoinedRecords(producerId -> outlooks().startMsOfOlderClient(partition, producerId));
+  }
+
   /** The markers that all replicas lack. The outcome may be on any broker that was given. */
   LostOnAllCheck.Judged lostOnAll(
       ReplicaSource source,

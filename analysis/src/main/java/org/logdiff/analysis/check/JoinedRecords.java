@@ -1,7 +1,12 @@
 package org.logdiff.analysis.check;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -10,26 +15,69 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;
+import org.logdiff.analysis.transaction.health.BatchAfterAbort;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.leaderless.InterruptionScan;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
+import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Open records that the marker of their producer's later transaction will decide. */
 final class JoinedRecords {
-  private JoinedRecords() {}
+  private final LongUnaryOperator startMsOf;
 
-  /** The producers whose open data has a place at which a marker can have been lost. */
-  static Set<Long> suspectsIn(Replica replica, WalkedLog log) {
-    LeaderEpochs epochs = replica.leaderEpochs();
+  /** The producers that have begun a transaction since a broker last put a time into the log. */
+  private final List<Long> justBegun = new ArrayList<>();
+
+  /** By producer id, a broker's first time after the first batch of the latest transaction. */
+  private final Map<Long, Long> begunByMs = new HashMap<>();
+
+  /**
+   * @param startMsOf see {@code Outlooks.startMsOfOlderClient}
+   */
+  JoinedRecords(LongUnaryOperator startMsOf) {
+    this.startMsOf = startMsOf;
+  }
+
+  /**
+   * Takes a transactional batch.
+   *
+   * @param before null for a new producer
+   */
+  void batch(RecordBatchHeader header, ProducerState before) {
+    if (!header.isControl() && (before == null || !before.isOpen())) {
+      justBegun.add(header.producerId());
+    }
+    if (header.isControl() || header.isLogAppendTime()) {
+
+      justBegun.forEach(producerId -> begunByMs.put(producerId, header.maxTimestamp()));
+      justBegun.clear();
+    }
+  }
+
+  /** The producers whose open data is worth an outlook, for which the log is read again. */
+  Set<Long> suspectsIn(Replica replica, WalkedLog log, InterruptionScan scan) {
+    justBegun.forEach(begunByMs::remove);
     return log.open()
-        .filter(
-            each ->
-                log.gaps().intersects(each.openFirstOffset(), each.openLastOffset())
-                    || !epochs
-                        .epochAt(each.openFirstOffset())
-                        .equals(epochs.epochAt(each.openLastOffset())))
+        .filter(each -> mayLackMarker(each, replica, log) || seemsOlder(each, scan))
         .map(ProducerState::producerId)
         .collect(Collectors.toSet());
+  }
+
+  private static boolean mayLackMarker(ProducerState open, Replica replica, WalkedLog log) {
+    LeaderEpochs epochs = replica.leaderEpochs();
+    return open.openFirstOffset() < replica.logStartOffset()
+        || log.gaps().intersects(open.openFirstOffset(), open.openLastOffset())
+        || !epochs.epochAt(open.openFirstOffset()).equals(epochs.epochAt(open.openLastOffset()));
+  }
+
+  private boolean seemsOlder(ProducerState open, InterruptionScan scan) {
+    long startMs = startMsOf.applyAsLong(open.producerId());
+    return begunByMs.getOrDefault(open.producerId(), Long.MAX_VALUE)
+            < startMs - ClockSkew.ASSUMED_MS
+        || BatchAfterAbort.among(scan.lastBatchesOf(open.producerId()), open.openFirstOffset())
+            .filter(batch -> batch.isOlderThan(startMs))
+            .isPresent();
   }
 
   /**
@@ -66,7 +114,7 @@ final class JoinedRecords {
                 "the coordinator runs a transaction of the producer, which times out at "
                     + Instant.ofEpochMilli(outlook.abortsAtMs()))
             .inferred(
-                "the first records may be of an earlier transaction that lost its marker",
+                "the first records may be of an earlier transaction, whose marker is lost or came before them",
                 "section 6")
             .assuming(ClockSkew.WITHIN_MARGIN)
             .effectOnCommitted(

@@ -30,6 +30,7 @@ final class LostOnAllCheck implements BatchCheck {
   private final ReplicaFindings findings;
   private final Consumer<NotExamined> notes;
   private final Judge judge;
+  private final JoinedRecords joined;
   private final boolean collectsGaps;
 
   /** The producers that were open at a change of leader, and have had no batch since. */
@@ -58,7 +59,12 @@ final class LostOnAllCheck implements BatchCheck {
       List<InterruptedData> endedAhead) {}
 
   LostOnAllCheck(
-      ReplicaFindings findings, Consumer<NotExamined> notes, boolean collectsGaps, Judge judge) {
+      ReplicaFindings findings,
+      Consumer<NotExamined> notes,
+      boolean collectsGaps,
+      JoinedRecords joined,
+      Judge judge) {
+    this.joined = joined;
     this.collectsGaps = collectsGaps;
     this.notes = notes;
     this.findings = findings;
@@ -75,7 +81,9 @@ final class LostOnAllCheck implements BatchCheck {
       before.open().forEach(producer -> interrupted.add(producer.producerId()));
     }
     if (header.isTransactional() && header.hasProducerId()) {
-      catchUp(before.producer(header.producerId()));
+      ProducerState producer = before.producer(header.producerId());
+      catchUp(producer);
+      joined.batch(header, producer);
       if (!interrupted.isEmpty()) {
         interrupted.remove(header.producerId());
       }
@@ -121,8 +129,7 @@ final class LostOnAllCheck implements BatchCheck {
     }
     state.open().forEach(this::catchUp);
     Judged judged =
-        judge.of(
-            scan.finish(context.replica()), JoinedRecords.suspectsIn(context.replica(), state));
+        judge.of(scan.finish(context.replica()), joined.suspectsIn(context.replica(), state, scan));
     for (LostOnAll loss :
         LostOnAllFindings.confirmed(judged.losses(), judged.outlooks()).toList()) {
       findings.removeIf(finding -> isExplainedBy(loss, finding));

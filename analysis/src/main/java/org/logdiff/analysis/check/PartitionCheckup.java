@@ -307,6 +307,7 @@ final class PartitionCheckup {
               notes::add,
               LeaderHistory.of(metadata, target.source().partition(), List.of(target.source()))
                   .showsSkips(),
+              coordinator.joinedRecordsIn(target.source().partition()),
               (interrupted, mayBeJoined) ->
                   coordinator.lostOnAll(
                       target.source(),

@@ -84,7 +84,7 @@ public record Target(
   }
 
   /** Those of its findings and of its open transactions. */
-  Stream<Detail> details() {
+  public Stream<Detail> details() {
     return Stream.concat(
         findings.stream().map(Finding::detail), open().map(PartitionFacts.OpenTransaction::detail));
   }

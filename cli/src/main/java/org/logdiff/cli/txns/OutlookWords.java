@@ -94,8 +94,7 @@ final class OutlookWords {
                       + Phrases.count(outlook.data().records(), "record", "records")
                       + " here."
                   : ".");
-      case BEGAN_EARLIER ->
-          "Waiting can do harm: its first records may be of an earlier transaction, whose marker is missing.";
+      case BEGAN_EARLIER -> beganEarlier(outlook);
       case ENDING ->
           "Waiting helps: its marker was on its way when this replica was read." + outcome(outlook);
       case BELOW_MIN_ISR -> NO + shortIsrs(outlook) + ". " + afterIsr(outlook);
@@ -198,6 +197,15 @@ final class OutlookWords {
               + missing(outlook)
               + ". The transaction may simply be running.";
     };
+  }
+
+  private static String beganEarlier(Outlook outlook) {
+    if (outlook.abortsAtMs() == null) {
+      return "Its marker was on its way, and can give its first records the wrong outcome: they may be of an earlier transaction.";
+    }
+    return outlook.seemsLate()
+        ? "Waiting can do harm: its first batch seems to have arrived after the end of an earlier transaction (KAFKA-12671), and the next COMMIT would expose that batch."
+        : "Waiting can do harm: its first records may be of an earlier transaction, whose marker is missing.";
   }
 
   private static String shortIsrs(Outlook outlook) {

@@ -48,6 +48,7 @@ public record OpenOnAll(
     PartitionTransactions transactions,
     InheritedLosses open,
     List<ProducerEvent> events,
+    long firstBatchOffset,
     OutlookSource outlooks) {
 
   private static final String NEVER =
@@ -71,18 +72,26 @@ public record OpenOnAll(
       return Optional.empty();
     }
     // A transaction that runs can hide one that hangs behind it.
+    Optional<Finding> finding = Optional.empty();
     for (OpenAtLogEnd transaction : open.openOn(holders.get(0))) {
       if (isLost(transaction.producerId(), 0)) {
-        return Optional.empty();
+        break;
       }
-      if (transaction.equals(open.openOn(holders.get(0)).get(0)) || open.isOpenOnAll(transaction)) {
-        Optional<Finding> finding = finding(transaction, offset, holders, longest, notes);
-        if (finding.isPresent()) {
-          return finding;
-        }
+      if (!transaction.equals(open.openOn(holders.get(0)).get(0))
+          && !open.isOpenOnAll(transaction)) {
+        continue;
+      }
+      if (finding.isEmpty()) {
+        finding = finding(transaction, offset, holders, longest, notes);
+      } else {
+        OpenDataNotes.joined(
+                context.partition(),
+                answer(transaction, holders).outlook(),
+                transactions.lostOnAll())
+            .ifPresent(notes::add);
       }
     }
-    return Optional.empty();
+    return finding;
   }
 
   private Optional<Finding> finding(
@@ -271,7 +280,8 @@ public record OpenOnAll(
   }
 
   private OutlookSource.Answer answer(OpenAtLogEnd transaction, List<Integer> holders) {
-    ComparedOpenData seen = new ComparedOpenData(context.replicas(), holders.get(0), events);
+    ComparedOpenData seen =
+        new ComparedOpenData(context.replicas(), holders.get(0), events, firstBatchOffset);
     OpenData data =
         seen.of(
             open.untilNextStart(holders.get(0), transaction),
@@ -406,11 +416,13 @@ public record OpenOnAll(
               "its coordinator has not completed it");
       case BEGAN_EARLIER ->
           new Prospect(
-              "its first records may be of an earlier transaction that lost its marker, and "
-                  + (timeout.isEmpty()
-                      ? "the next marker decides them too"
-                      : "the abort at " + timeout + " would discard them too"),
-              "the data spans a change of leader or a gap, and seems to begin before the coordinator's current transaction");
+              "its first records may be of an earlier transaction, and "
+                  + (outlook.seemsLate()
+                      ? "the next COMMIT would expose them"
+                      : timeout.isEmpty()
+                          ? "the next marker decides them too"
+                          : "the abort at " + timeout + " would discard them too"),
+              "the data seems to begin before the coordinator's current transaction, so an earlier marker may be lost, or may have come before its data");
       case TOO_OLD ->
           new Prospect(
               "read_committed consumers are stuck, and waiting is unlikely to help",

@@ -87,7 +87,13 @@ public final class PartitionFindings {
             evidence.transactions().losses(),
             coordinator);
     OpenOnAll onAll =
-        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
+        new OpenOnAll(
+            context,
+            evidence.transactions(),
+            open,
+            survey.events,
+            survey.firstBatchOffset,
+            request.outlooks());
     List<List<Finding>> all = new ArrayList<>(List.of(ofLogs(open)));
     if (diagnosis.isPresent()) {
       List<Finding> ofMarkers =
@@ -272,7 +278,8 @@ public final class PartitionFindings {
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    new OpenOnAll(context, transactions, open, survey.events, request.outlooks())
+    new OpenOnAll(
+            context, transactions, open, survey.events, survey.firstBatchOffset, request.outlooks())
         .finding(notes)
         .ifPresent(findings::add);
     addMissingSegments(findings);

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.LossDetail;
@@ -96,16 +98,16 @@ record LostOnAllWords(Subject subject) {
     OffsetRange records = recordsOf(finding);
     return new Selection(
         List.of(
-            allRecordsOf(List.of(finding)),
+            allRecordsOf(Stream.of(finding.detail())),
             "--producer " + finding.producerId(),
             "--offsets " + records.first() + ".." + records.last()),
         finding.detail().has(Fact.REPLACED_BY_COMMIT) ? "served" : "hidden");
   }
 
-  /** The options with which an export has the findings' records, whatever their outcome. */
-  static String allRecordsOf(List<Finding> findings) {
+  /** The options with which an export has the transactions' records, whatever their outcome. */
+  static String allRecordsOf(Stream<Detail> details) {
     return "--isolation read_uncommitted"
-        + (findings.stream().anyMatch(each -> each.detail().has(Fact.BEGINS_BELOW_LOG_START))
+        + (details.anyMatch(each -> each.has(Fact.BEGINS_BELOW_LOG_START))
             ? " --with-deleted"
             : "");
   }

@@ -211,13 +211,15 @@ record TransactionWords(Subject subject) {
 
   Advice stopProducer() {
     return new AdviceBuilder(
-            "If the old records in "
+            "If the first open records in "
                 + subject.namedPartitions()
                 + " must stay hidden, stop their producer before it commits; do not abort them by hand")
         .say(
             "They were never committed, but the same producer now runs another transaction in that partition, and one marker will end both. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
         .say(
-            "Kill or restart the application that has the transactional id. The coordinator then aborts both, and the application does the work of its transaction again.")
+            "If the report only suspects an earlier transaction, show the first saved records to the application's team. Records of the running transaction need no step.")
+        .say(
+            "Kill or restart the application; logdiff txns --open names its transactional id. A restart ends the transaction at once, and a kill only at its timeout. The coordinator then aborts both, and the application does the work of its transaction again.")
         .say(
             "A job that commits its last transaction on a restore, as Flink does, would expose the old records then. Either accept that, or restore it only after the timeout, and have the newer records sent again.")
         .build();
@@ -274,12 +276,15 @@ record TransactionWords(Subject subject) {
             subject.has(Provision.ADD_METADATA_LOG),
             "The metadata log may decide. So first repeat this run with whole log dirs, or with --bootstrap-controller for a running cluster, and follow that plan.")
         .say(
-            "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If all of them are deleted, either marker releases the consumers.",
+            "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If the producer has no open record above the log start offset, either marker releases the consumers.",
             exports())
         .say(
             "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and otherwise kill the producer first.")
         .say(
             "If it runs none, commit the transaction if the records were committed, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
+        .sayIf(
+            subject.has(Provision.KEEP_PRODUCER_RUNNING),
+            "If the later transaction has ended in the meantime, write no marker. If its outcome is wrong for the old records, have the application's team correct them from the saved file.")
         .build();
   }
 
@@ -328,7 +333,7 @@ record TransactionWords(Subject subject) {
                 : export(target);
         commands.add(
             export.and(
-                LostOnAllWords.allRecordsOf(target.findings()),
+                LostOnAllWords.allRecordsOf(target.details()),
                 selection,
                 "--out " + BrokerFiles.newFolder(target.partition()) + "/" + fileName + ".jsonl"));
         isFetched = isFromCluster(target);

@@ -23,8 +23,10 @@ import org.logdiff.analysis.witness.alignment.ProducerBatch;
  *
  * @param replica the number of the one that is described
  * @param events the batches of transactions on all replicas, by offset
+ * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
  */
-public record ComparedOpenData(List<Replica> replicas, int replica, List<ProducerEvent> events) {
+public record ComparedOpenData(
+    List<Replica> replicas, int replica, List<ProducerEvent> events, long firstBatchOffset) {
 
   private static final int MOST_EARLIER_BATCHES = 1000;
 
@@ -60,6 +62,7 @@ public record ComparedOpenData(List<Replica> replicas, int replica, List<Produce
             own,
             own.segments().get(0).baseOffset(),
             gapEnd(ledger, markerBefore, open),
+            open.firstOffset(),
             open.lastOffset(),
             markerBefore);
     if (!open.hasData() && InheritedTransactions.mayBeOutdated(own)) {
@@ -97,7 +100,8 @@ public record ComparedOpenData(List<Replica> replicas, int replica, List<Produce
     List<ProducerEvent> all = ledger.batchesOf(open.producerId());
     int from =
         Math.max(0, ProducerEvents.firstAbove(all, open.firstOffset() - 1) - MOST_EARLIER_BATCHES);
-    long start = from > 0 ? all.get(from).firstOffset() : own.logStartOffset();
+    long start =
+        from > 0 ? all.get(from).firstOffset() : Math.max(own.logStartOffset(), firstBatchOffset);
     RecentBatches recent =
         new RecentBatches(
             (after, before) ->

@@ -79,7 +79,7 @@ public final class Coordinators {
       } else if (!coverage.isIntact() || !log.isConsistent(producerId)) {
         why = Why.UNREADABLE;
       } else if (isOver
-          || isNewer(number, coverage, partition, data, age)
+          || isNewer(log, number, partition, data, age)
           || endsInOrphan(log, producerId)
           || log.presentEntryOf(producerId).filter(Coordinators::isEpochExhausted).isPresent()) {
         continue;
@@ -155,7 +155,12 @@ public final class Coordinators {
   }
 
   private boolean isNewer(
-      int number, StateCoverage coverage, TopicPartition partition, OpenData data, ReplicaAge age) {
+      TransactionCoordinatorLog log,
+      int number,
+      TopicPartition partition,
+      OpenData data,
+      ReplicaAge age) {
+    StateCoverage coverage = log.coverage().get(number);
     boolean isFetchedLater = coverage.fetchedFromMs() >= age.seenMs(data.lastOffset());
     boolean isFetched = coverage.fetchedFromMs() >= 0;
     if (isFetched && age.earlier() != null) {
@@ -163,13 +168,17 @@ public final class Coordinators {
     }
     long writtenByMs =
         Math.min(data.last().latestMs(), isFetched ? Long.MAX_VALUE : age.fetchedUntilMs());
+    long copiedMs = coverage.asOfMs() - OutlookJudge.CLOCKS_APART_MS;
     return isFetchedLater
-        || coverage.asOfMs() - OutlookJudge.CLOCKS_APART_MS > writtenByMs
         || coverage.checkpoints().stream()
             .anyMatch(
                 checkpoint ->
                     checkpoint.highWatermarks().offset(partition).orElse(-1) > data.lastOffset()
-                        && isOfCoordinator(number, checkpoint));
+                        && isOfCoordinator(number, checkpoint))
+        // The first comparison spares most transactions the alignment.
+        || (copiedMs > writtenByMs
+            && copiedMs - new OpenDataOwners(log, partition, data, false).coordinatorLeadMs()
+                > writtenByMs);
   }
 
   /**

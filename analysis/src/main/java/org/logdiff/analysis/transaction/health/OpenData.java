@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.health;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
@@ -88,8 +89,16 @@ public record OpenData(
    * @param gapEnd the offset after the last one that compaction has removed; -1 if there is none
    */
   public static Set<Sign> signsOfLog(
-      Replica replica, long firstOffset, long gapEnd, long lastDataOffset, Marker markerBefore) {
+      Replica replica,
+      long firstOffset,
+      long gapEnd,
+      long firstDataOffset,
+      long lastDataOffset,
+      Marker markerBefore) {
     Set<Sign> signs = EnumSet.noneOf(Sign.class);
+    if (firstDataOffset < replica.logStartOffset()) {
+      signs.add(Sign.BEGINS_BELOW_LOG_START);
+    }
     if (gapEnd > Math.max(lastDataOffset + 1, replica.logStartOffset())) {
       signs.add(Sign.COMPACTED_AFTER);
     }
@@ -126,6 +135,8 @@ public record OpenData(
     CLEANER_KEPT_RECORDS,
     /** The log has its batches, and may have lost its unflushed end in a power failure. */
     END_MAY_BE_LOST,
+    /** Retention or DeleteRecords has passed its first record. */
+    BEGINS_BELOW_LOG_START,
     /** The replica was fetched from a running broker. */
     FETCHED,
     /** The partition has had several leader epochs, perhaps only before the data. */
@@ -134,6 +145,18 @@ public record OpenData(
     DAMAGE,
     /** Only a producer snapshot shows it, and the broker has a newer one. */
     OUTDATED_SNAPSHOT
+  }
+
+  /** The producer's batches before it, with the same indexes as in {@link #batches}. */
+  List<ProducerBatch> earlierBatches() {
+    return batches.stream().takeWhile(each -> each.lastOffset() < firstOffset).toList();
+  }
+
+  /** Empty if retention or compaction has removed its first batch. */
+  Optional<ProducerBatch> firstBatch() {
+    return batches.stream()
+        .filter(each -> each.isDataIn(new OffsetRange(firstOffset, firstOffset)))
+        .findFirst();
   }
 
   /** Then a marker may be lost between two of its batches. */
@@ -155,6 +178,11 @@ public record OpenData(
         .filter(each -> each.lastOffset() >= firstOffset)
         .skip(1)
         .anyMatch(each -> each.followsGap() && each.leaderEpoch() >= 0);
+  }
+
+  /** Whether one leader is not known to have written all of it, without a gap. */
+  boolean mayLackMarkerWithin() {
+    return hasSeveralLeaders() || hasGapWithin() || firstBatch().isEmpty();
   }
 
   public boolean has(Sign sign) {

@@ -48,7 +48,7 @@ public final class OpenDataNotes {
             null,
             "whether the records of producer %d from offset %d get the right outcome"
                 .formatted(data.producerId(), data.firstOffset()),
-            "they begin before the coordinator's current transaction, whose marker will decide them too",
+            "they seem to begin before the coordinator's current transaction, whose marker will decide them too",
             true));
   }
 
@@ -61,6 +61,7 @@ public final class OpenDataNotes {
         "it begins at offset %d, below the log start, so read_committed consumers get nothing. Ask the running cluster with logdiff txns --open"
             .formatted(data.firstOffset()),
         outlook.isStuck()
+            || outlook.isJoined()
             || outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY
             || outlook.reason() == Outlook.Reason.ENTRY_OLDER);
   }

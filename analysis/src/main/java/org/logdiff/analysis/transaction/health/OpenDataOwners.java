@@ -1,11 +1,13 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.analysis.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.Match;
@@ -21,7 +23,8 @@ final class OpenDataOwners {
   private final TransactionCoordinatorLog log;
   private final OpenData data;
   private final OffsetRange offsets;
-  private final Function<OffsetRange, Match> aligner;
+  private final Supplier<TransactionAlignment> aligner;
+  private TransactionAlignment alignment;
   private Match match;
 
   /**
@@ -33,13 +36,19 @@ final class OpenDataOwners {
     this.data = data;
     offsets = new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset()));
     aligner =
-        asked ->
+        () ->
             new TransactionAlignment(
-                    log.sequenceOf(data.producerId(), partition),
-                    batchesWith(offsets),
-                    LeaderChanges.UNKNOWN,
-                    isLogNewer ? offsets.last() : -1)
-                .of(asked, () -> false);
+                log.sequenceOf(data.producerId(), partition),
+                batchesWith(offsets),
+                LeaderChanges.UNKNOWN,
+                isLogNewer ? offsets.last() : -1);
+  }
+
+  private TransactionAlignment alignment() {
+    if (alignment == null) {
+      alignment = aligner.get();
+    }
+    return alignment;
   }
 
   /** Only a producer snapshot may show the data. */
@@ -55,15 +64,40 @@ final class OpenDataOwners {
 
   Match match() {
     if (match == null) {
-      match = aligner.apply(offsets);
+      match = alignment().of(offsets, () -> false);
     }
     return match;
   }
 
-  /** Whether the first record belongs to a completed transaction in every alignment. */
-  boolean isFirstComplete() {
-    Match first = aligner.apply(new OffsetRange(offsets.first(), offsets.first()));
-    return first.isComplete() && !first.mayBeLate();
+  /** The transactions to which the first record can belong. */
+  Match ofFirstRecord() {
+    return alignment().of(new OffsetRange(offsets.first(), offsets.first()), () -> false);
+  }
+
+  /** When the transaction of an earlier batch began; empty unless that transaction is known. */
+  Optional<Long> startMsOf(int index) {
+    return alignment().onlyOwnerOf(index).map(owner -> owner.times().startMs());
+  }
+
+  /** How far a leader's clock was ahead of the coordinator's when the leader wrote a marker. */
+  record MeasuredSkew(ProducerBatch marker, ClockSkew skew) {}
+
+  /** By the producer's last marker whose transaction is known. */
+  Optional<MeasuredSkew> measuredSkew() {
+    List<ProducerBatch> earlier = data.earlierBatches();
+    for (int index = earlier.size() - 1; index >= 0; index--) {
+      Optional<ClockSkew> skew =
+          earlier.get(index).isData() ? Optional.empty() : alignment().skewAt(index);
+      if (skew.isPresent()) {
+        return Optional.of(new MeasuredSkew(earlier.get(index), skew.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** How far the coordinator's clock is known to be ahead of the leader's; otherwise 0. */
+  long coordinatorLeadMs() {
+    return measuredSkew().map(each -> Math.max(0, -each.skew().mostMs())).orElse(0L);
   }
 
   /** Whether no transaction that the coordinator has ended can have had the data. */

@@ -121,7 +121,7 @@ public record Outlook(
     return abortsAtMs != null
         && data.records() > 0
         && switch (reason) {
-          case RUNNING, BEGAN_EARLIER -> true;
+          case RUNNING, BEGAN_EARLIER, LATE_DATA, NOT_RUNNING -> true;
           case MARKER_LOST_ON_ALL_REPLICAS,
               MARKER_MISSED,
               CLEANER_PASSED,
@@ -159,6 +159,14 @@ public record Outlook(
   public boolean isJoined() {
     return reason == Reason.BEGAN_EARLIER
         || (waiting() == Waiting.DOES_NOT_HELP && abortsAtMs != null && !isCurrent());
+  }
+
+  /**
+   * Whether the first records seem older than the running transaction, and cannot have been
+   * committed.
+   */
+  public boolean seemsLate() {
+    return reason == Reason.BEGAN_EARLIER && !mayBeCommitted && abortsAtMs != null;
   }
 
   /** How long it is known to have been open; null if that is unknown. */
@@ -234,6 +242,7 @@ public record Outlook(
         Detail.of(Fact.OUTCOME_WAS_SOUGHT)
             .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
+            .with(Fact.BEGINS_BELOW_LOG_START, data.has(OpenData.Sign.BEGINS_BELOW_LOG_START))
             .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
             .with(Fact.METADATA_MAY_DECIDE, testimony.needsMetadata())
             .withTimeout(timeout().orElse(null))
@@ -264,7 +273,7 @@ public record Outlook(
               .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null);
       case BEGAN_EARLIER ->
           known
-              .with(Fact.MAY_BE_COMMITTED, true)
+              .with(Fact.MAY_BE_COMMITTED, !seemsLate())
               .with(Fact.JOINS_LATER_TRANSACTION, true)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MAY_BE_COMMITTED ->

@@ -161,16 +161,13 @@ public final class OutlookJudge {
     if (!lost.isEmpty()) { // z
       return outlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, end, lost);
     }
-    if (reason.waiting() == Outlook.Waiting.HELPS && listsPartition()) {
-      if (suspected.stream()
-          .anyMatch(each -> each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT)) { // aa
+    if (reason.waiting() == Outlook.Waiting.HELPS) {
+      if (mayHaveJoinedAfterOutage() || (entry != null && earlierStart().isSuggested())) { // aa
         return outlook(Reason.BEGAN_EARLIER, end, List.of());
       }
-      if (suspected.stream().anyMatch(each -> each.completedMs() != null)) { // g
+      if (listsPartition()
+          && suspected.stream().anyMatch(each -> each.completedMs() != null)) { // g
         return outlook(Reason.ENDED_AFTER_COPY, end, List.of());
-      }
-      if (reason == Reason.RUNNING && beginsWithCompletedTransaction()) { // aa
-        return outlook(Reason.BEGAN_EARLIER, end, List.of());
       }
     }
     boolean isInDoubt =
@@ -183,6 +180,21 @@ public final class OutlookJudge {
                             || each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON
                             || each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT);
     return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
+  }
+
+  /** This also holds if the later marker has come since the replica was read. */
+  private boolean mayHaveJoinedAfterOutage() {
+    return evidence.lostOnAll().stream()
+        .filter(each -> each.producerId() == data.producerId() && each.isOpen())
+        .anyMatch(
+            each ->
+                each.isProven()
+                    || (evidence.recheck() == Recheck.ENDED && data.hasSeveralLeaders())
+                    || each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT);
+  }
+
+  private EarlierStart earlierStart() {
+    return new EarlierStart(evidence, data, entry, owners);
   }
 
   /** Null if the owners differ, or a witness contradicts them. */
@@ -525,24 +537,15 @@ public final class OutlookJudge {
         && owners.isMarkerDue();
   }
 
-  /**
-   * The same for only the first data, whose marker compaction or an unclean election has cost. No
-   * cleaner leaves a gap within a running transaction.
-   */
-  private boolean beginsWithCompletedTransaction() {
-    return !entry.speaksProtocol2()
-        && !data.has(Sign.DAMAGE)
-        && Math.min(data.first().timestampMs(), data.first().latestMs())
-            < entry.startMs() - ClockSkew.ASSUMED_MS
-        && (data.hasGapWithin() || (data.hasSeveralLeaders() && owners.isFirstComplete()));
-  }
-
   /** Whether the first data came late, before the running transaction that will end it too. */
   private boolean beganOutsideAnyTransaction() {
-    return data.firstEpoch() < data.epoch()
-        || (!entry.speaksProtocol2()
-            && data.first().latestMs() < entry.startMs() - CLOCKS_APART_MS
-            && afterCoordinator() == outsideAnyTransaction());
+    return earlierStart().isProven()
+        && !mayIncludeLostCommit()
+        && (data.firstEpoch() < data.epoch() || afterCoordinator() == outsideAnyTransaction());
+  }
+
+  private boolean mayIncludeLostCommit() {
+    return data.mayLackMarkerWithin() && owners.mayBeCommitted();
   }
 
   private boolean isPast(long dueMs) {
@@ -625,7 +628,10 @@ public final class OutlookJudge {
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
         known(end.map(End::markerMs).orElse(isOfEnd ? owners.completedMs() : lastEntryMs)),
         outcome,
-        !isThisOne && (owners.mayBeCommitted() || testimony().isVetoed()),
+        !isThisOne
+            && (owners.mayBeCommitted()
+                || testimony().isVetoed()
+                || (reason == Reason.BEGAN_EARLIER && mayHaveLostMarker())),
         isAbandoned(reason),
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
@@ -638,10 +644,18 @@ public final class OutlookJudge {
         outcome == null ? testimony() : Testimony.NONE);
   }
 
+  private boolean mayHaveLostMarker() {
+    return data.mayLackMarkerWithin()
+        || data.has(Sign.MARKER_MAY_BE_LOST)
+        || data.has(Sign.COMPACTED_AFTER)
+        || !suspected.isEmpty();
+  }
+
   private boolean isYoung(Reason reason) {
     return USUAL.contains(reason)
         && suspected.isEmpty()
         && shortIsrs(reason).isEmpty()
+        && data.firstEpoch() == data.epoch()
         && data.records() > 0
         && data.stableOffset() == data.firstOffset()
         && !data.has(Sign.COMPACTED_AFTER)

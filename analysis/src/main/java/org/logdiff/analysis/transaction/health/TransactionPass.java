@@ -381,6 +381,7 @@ public final class TransactionPass {
             replica,
             firstOffset < 0 ? replica.logEndOffset() : firstOffset,
             gapEnd,
+            open.firstOffset,
             open.lastOffset,
             before));
     return new OpenData(

@@ -60,12 +60,10 @@ final class StillRunning implements OtherCause {
     if (suspect.ofFirstStretch().isComplete()) {
       return true;
     }
-    // Where the order leaves both open, the times add the doubt.
-    long beforeStartMs = current.get().startMs() - ClockSkew.ASSUMED_MS;
-    return (suspect.match().mayBeRemoved() || suspect.completeOwners().findAny().isPresent())
+    // Where the order leaves both open, only the time of a known outage takes the doubt away.
+    Match first = suspect.ofFirstStretch();
+    return (first.mayBeRemoved() || suspect.completeOwners().findAny().isPresent())
         && (outages.isEmpty()
-                ? suspect.stretches().get(0).lastTimestampMs()
-                : outages.get(0).fromMs())
-            < beforeStartMs;
+            || outages.get(0).fromMs() < current.get().startMs() - ClockSkew.ASSUMED_MS);
   }
 }

@@ -254,6 +254,18 @@ public final class Outlooks {
             .isEmpty();
   }
 
+  /**
+   * When a client of the older protocol began the transaction that it runs in a partition; -1
+   * without one.
+   */
+  public long startMsOfOlderClient(TopicPartition partition, long producerId) {
+    return coordinator
+        .presentEntryOf(producerId)
+        .filter(entry -> entry.isOngoingIn(partition) && !entry.speaksProtocol2())
+        .map(CoordinatorEntry::startMs)
+        .orElse(-1L);
+  }
+
   public Abort abort(ReplicaSource source, AbortedData data) {
     return abort(
         source.partition(),

@@ -75,7 +75,7 @@ public record ClockSkew(long leastMs, long mostMs) {
   }
 
   /** The skew some time earlier or later. */
-  ClockSkew drifted(long elapsedMs) {
+  public ClockSkew drifted(long elapsedMs) {
     long driftMs = (Math.abs(elapsedMs) + DRIFT_PERIOD_MS / 2) / DRIFT_PERIOD_MS;
     return new ClockSkew(leastMs - driftMs, mostMs + driftMs);
   }

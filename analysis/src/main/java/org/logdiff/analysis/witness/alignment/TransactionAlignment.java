@@ -131,6 +131,14 @@ public final class TransactionAlignment {
   }
 
   /**
+   * The leader's skew when it wrote the marker at an index; empty unless the marker's transaction
+   * is known.
+   */
+  public Optional<ClockSkew> skewAt(int index) {
+    return onlyOwnerOf(index).map(owner -> ClockSkew.of(batches.get(index), owner));
+  }
+
+  /**
    * Under transaction.version=2, all alignments give an epoch's data to that epoch's transaction.
    */
   private Optional<Match> byEpoch(int index, BooleanSupplier showsProtocol2) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.transaction.model.TransactionLife.Count;
 import org.logdiff.samples.Effort;
 
@@ -22,9 +25,20 @@ import org.logdiff.samples.Effort;
  */
 class BusyProducersLawTest {
   private static final Set<Count> OF_OUTCOMES =
-      Set.of(Count.WRONG_OUTCOME, Count.WRONG_ABORT, Count.WRONG_COMMIT);
+      Set.of(Count.WRONG_OUTCOME, Count.WRONG_ABORT, Count.WRONG_COMMIT, Count.WRONG_LATE_DATA);
 
   @TempDir Path work;
+
+  /**
+   * A skipped COMMIT before the data of a later producer epoch, and a coordinator's clock that is
+   * minutes ahead.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {339, 356})
+  void recordsOfATransactionAreNotCalledLateData(int seed) throws IOException {
+    TransactionLife life = TransactionLife.ofBusyProducers(seed, work);
+    assertTrue(Collections.disjoint(life.wrongs(), OF_OUTCOMES), life.story());
+  }
 
   @Test
   void statedOutcomesAreThoseThatTheProducersWereTold() throws IOException {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -542,11 +543,22 @@ final class ModelCluster {
 
   /** Whether a coordinator still has to write a marker of a producer to a partition. */
   boolean owesMarker(ModelLog log, long producerId) {
+    return currentIn(log, producerId).isPresent();
+  }
+
+  boolean hasCoordinator(long producerId) {
+    return ids.stream().anyMatch(id -> id.producerId == producerId && id.log.isOnline());
+  }
+
+  /** The transaction whose marker is the next one of a producer in a partition. */
+  Optional<Transaction> currentIn(ModelLog log, long producerId) {
     return ids.stream()
-        .anyMatch(
+        .filter(
             id ->
                 id.producerId == producerId
-                    && (id.status == ONGOING ? id.partitions : id.awaitingMarker).contains(log));
+                    && (id.status == ONGOING ? id.partitions : id.awaitingMarker).contains(log))
+        .map(id -> id.transaction)
+        .findFirst();
   }
 
   /**

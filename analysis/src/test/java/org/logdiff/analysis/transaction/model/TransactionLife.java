@@ -32,11 +32,15 @@ import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
@@ -78,6 +82,11 @@ public final class TransactionLife {
     WRONG_LOST_ON_ALL,
     WRONG_COMMIT,
     WRONG_LATE_DATA,
+    WRONG_WAITING_FOR_JOINED,
+    WRONG_CONSISTENT_WITH_JOINED,
+    JOINED,
+    OF_ONE_TRANSACTION,
+    OF_ONE_TRANSACTION_TAKEN_FOR_JOINED,
     SKIPPED_AND_OPEN,
     SKIPPED_AND_OPEN_NAMED,
     SKIPPED_AND_REPLACED,
@@ -129,6 +138,9 @@ public final class TransactionLife {
   private final List<Runnable> atEnd = new ArrayList<>();
   private int fetches;
   private long copiesBeganAt;
+
+  /** See {@link JoinedData}; as of the beginning of the latest copy or fetch. */
+  private Set<Batch> joined = Set.of();
 
   /**
    * Earlier if only a crashed broker is given. Nothing in its files shows how long ago the crash
@@ -279,6 +291,8 @@ public final class TransactionLife {
             .orElseThrow();
     boolean hasMetadata = random.nextInt(4) > 0;
     int pace = random.nextInt(3);
+    // A broker that is missing or stopped may be the only one with the later transaction.
+    joined = given.size() == 3 && cluster.stoppedAt.isEmpty() ? JoinedData.in(cluster) : Set.of();
     List<List<Path>> directories = new ArrayList<>();
     for (int node : given) {
       List<Copying> items = new ArrayList<>();
@@ -318,7 +332,7 @@ public final class TransactionLife {
                 CheckRequest.builder().broker(directories.get(0).get(0)).build(), Progress.NONE)
             .plan());
     if (directories.size() > 1) {
-      others.add(planOfComparison(directories));
+      others.add(planOfComparison(directories, seen));
     }
     others.forEach(plan -> advised.addAll(judge(plan, seen)));
     return advised;
@@ -361,6 +375,7 @@ public final class TransactionLife {
       return SurveyReport.EMPTY;
     }
     cluster.story.add("    fetch");
+    joined = JoinedData.in(cluster);
     for (ModelLog log : online) {
       seen.put(log.name + "@" + log.leader, seen(log, files.fetch(log.leader, log)));
     }
@@ -401,6 +416,7 @@ public final class TransactionLife {
     cluster.data.forEach(
         log -> byLogAndEpoch.put(log.name + "@" + log.leaderEpoch, files.highWatermark(log)));
     meanwhile.run();
+    joined = JoinedData.in(cluster);
     cluster.story.add("    fetch of the coordinators for the comparison");
     files.fetchCoordinators();
     cluster.live(random.nextInt(4));
@@ -424,7 +440,7 @@ public final class TransactionLife {
     for (int node : ModelCluster.BROKERS) {
       directories.add(List.of(files.describe(node, held)));
     }
-    Plan plan = planOfComparison(directories);
+    Plan plan = planOfComparison(directories, seen);
     judge(plan, seen).forEach(any -> count(Count.MARKERS_PLANNED_BY_LIVE_COMPARISON, true));
     for (Target target : targets(plan, ClusterAction.COMMIT_TRANSACTION)) {
       for (long offset : target.startOffsets()) {
@@ -437,11 +453,35 @@ public final class TransactionLife {
     }
   }
 
-  private static Plan planOfComparison(List<List<Path>> directories) {
-    return Comparison.result(
+  private Plan planOfComparison(List<List<Path>> directories, Map<String, Seen> seen) {
+    Result<ComparisonReport> result =
+        Comparison.result(
             new ComparisonRequest(directories, List.of(), List.of("foo"), 1, 64L << 20, 100),
-            Progress.NONE)
-        .plan();
+            Progress.NONE);
+    for (PartitionReport partition : result.report().partitions()) {
+      List<View> views = viewsOf(partition.partition(), seen);
+      count(
+          Count.WRONG_CONSISTENT_WITH_JOINED,
+          partition.verdict() == Verdict.CONSISTENT
+              && joined.stream()
+                  .anyMatch(
+                      first -> views.stream().allMatch(view -> isOpenAndJoined(first, view))));
+    }
+    return result.plan();
+  }
+
+  private static List<View> viewsOf(String partition, Map<String, Seen> seen) {
+    return seen.entrySet().stream()
+        .filter(each -> each.getKey().startsWith(partition + "@"))
+        .map(each -> each.getValue().view())
+        .toList();
+  }
+
+  /** Late data that is deleted by the time of the copy no longer shows that it was late. */
+  private boolean isOpenAndJoined(Batch first, View view) {
+    return joined.contains(first)
+        && isOpen(first, view)
+        && (first.transaction() != null || first.offset() >= view.startOffset());
   }
 
   private Set<Abort> judge(SurveyReport report, Map<String, Seen> seen, boolean isOfCluster) {
@@ -464,11 +504,7 @@ public final class TransactionLife {
       }
     }
     for (ModelLog log : cluster.data) {
-      List<View> views =
-          seen.entrySet().stream()
-              .filter(each -> each.getKey().startsWith(log.name + "@"))
-              .map(each -> each.getValue().view())
-              .toList();
+      List<View> views = viewsOf(log.name.toString(), seen);
       views.stream()
           .flatMap(view -> view.open().values().stream())
           .map(batches -> batches.get(0))
@@ -575,6 +611,13 @@ public final class TransactionLife {
     count(
         Count.valueOf(kind + "_UNDECIDED"),
         waiting == Waiting.UNKNOWN || outlook.reason() == Reason.TOO_OLD);
+    boolean isJoined = isOpenAndJoined(first, replica.view());
+    count(Count.JOINED, isJoined);
+    count(
+        Count.WRONG_WAITING_FOR_JOINED,
+        isJoined && (waiting == Waiting.HELPS || outlook.isYoung()));
+    count(Count.OF_ONE_TRANSACTION, !isLate && !isSkipped);
+    count(Count.OF_ONE_TRANSACTION_TAKEN_FOR_JOINED, !isLate && !isSkipped && outlook.isJoined());
     count(Count.LATE_DATA_TAKEN_FOR_RUNNING, isLate && waiting == Waiting.HELPS);
     count(
         Count.WRONG_WAITING_DOES_NOT_HELP,

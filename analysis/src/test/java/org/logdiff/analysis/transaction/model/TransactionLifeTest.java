@@ -66,6 +66,19 @@ class TransactionLifeTest {
     assertEquals(List.of(), life.wrongs(), life.story());
   }
 
+  /**
+   * The beginning is deleted (twice), the timestamps are a day ahead, the later marker comes during
+   * the run (twice), the earlier entries are compacted away, and only the time of the fetch rules
+   * out an earlier transaction.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {-342, -90, -361, -89, 215, 98, -27010174})
+  void nobodyWaitsForJoinedRecords(int seed) throws IOException {
+    TransactionLife life = TransactionLife.of(seed, work);
+    assertEquals(List.of(), life.wrongs(), life.story());
+    assertTrue(life.counts().containsKey(Count.JOINED), life.story());
+  }
+
   @Test
   void answersComeTrueAndPlansDoNoHarm() throws IOException {
     Map<Count, Integer> totals = new EnumMap<>(Count.class);

@@ -41,6 +41,7 @@ import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.plan.Plan;
@@ -59,6 +60,7 @@ import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.survey.WrittenBroker.Isr;
 import org.logdiff.analysis.witness.WrittenMetadata;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.internal.TransactionStatus;
 
 /** The rows of docs/reference/transactions.md, with the plan that each leads to. */
 class TransactionSurveyTest {
@@ -388,6 +390,91 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void noCommandWaitsForLateDataThatHasJoinedTheNextTransaction() throws IOException {
+    Map<String, WrittenBroker> bySign =
+        Map.of(
+            "stamped before the abort", ended(false).data(0, 11.5).entry(ONGOING, 0, 14),
+            "the aborted transaction's only batch",
+                new WrittenBroker()
+                    .entry(ONGOING, 0, 10)
+                    .decided(false, 0, 12)
+                    .marker(PRODUCER, 0, 12.1, false)
+                    .data(0, 10)
+                    .entry(ONGOING, 0, 14),
+            "a marker seconds before the start",
+                ended(true).data(0, LONG_AGO).goesOn(14).entry(ONGOING, 0, 17),
+            "a marker a minute before the start",
+                ended(true).data(0, LONG_AGO).goesOn(14).entry(ONGOING, 0, 69));
+    for (Map.Entry<String, WrittenBroker> each : bySign.entrySet()) {
+      WrittenBroker broker = each.getValue().data(0, LONG_AGO);
+      SurveyReport survey = survey(broker, broker);
+      ComparisonReport comparison = compare(broker);
+      assertTrue(survey.blocked().get(0).worst().isJoined(), each.getKey());
+      assertEquals(Verdict.UNDETERMINED, comparison.verdict(), each.getKey());
+      for (List<ActionType> steps :
+          List.of(
+              stepsAboutProducers(check(broker)),
+              steps(Comparison.resultOf(comparison).plan()),
+              steps(OpenTransactionResults.of(EvidenceView.shared(), survey).plan()))) {
+        assertEquals(
+            List.of(Note.SAVE_OPEN_RECORDS, Note.STOP_PRODUCER),
+            steps.stream().filter(step -> step != FileAction.REBUILD_INDEXES).toList(),
+            each.getKey());
+      }
+    }
+  }
+
+  @Test
+  void aHealthyProducersEarlyTimestampsRaiseNoDoubt() throws IOException {
+    Map<String, WrittenBroker> byCause =
+        Map.of(
+            "it repeats the aborted records",
+            ended(false).entry(ONGOING, 0, 20).data(0, 11),
+            "it repeats aborted records that are compacted away",
+            new WrittenBroker()
+                .entry(ONGOING, 0, 10)
+                .gap()
+                .decided(false, 0, 12)
+                .marker(PRODUCER, 0, 12.1, false)
+                .entry(ONGOING, 0, 20)
+                .data(0, 11),
+            "it catches up after a pause",
+            ended(true).entry(ONGOING, 0, 90).data(0, 13),
+            "it catches up after an abort",
+            ended(false).entry(ONGOING, 0, 90).data(0, 13),
+            "it waits for a delayed ABORT",
+            begun(0)
+                .entry(TransactionStatus.PREPARE_ABORT, 0, 12)
+                .marker(PRODUCER, 0, 25, false)
+                .entry(TransactionStatus.COMPLETE_ABORT, 0, 25.1)
+                .entry(ONGOING, 0, 25.2)
+                .data(0, 12.1),
+            "it was restarted with a backlog",
+            ended(true).entry(EMPTY, 1, 600).entry(ONGOING, 1, 601).data(1, 13),
+            "its input always lags",
+            new WrittenBroker()
+                .entry(ONGOING, 0, 100)
+                .data(0, 10)
+                .decided(true, 0, 101)
+                .marker(PRODUCER, 0, 101.1, true)
+                .entry(ONGOING, 0, 300)
+                .data(0, 200),
+            "the leader's clock is ten minutes behind",
+            begun(0)
+                .decided(true, 0, 12)
+                .marker(PRODUCER, 0, 12.1 - 600, true)
+                .entry(ONGOING, 0, 20)
+                .data(0, 20)
+                .goesOn(21 - 600));
+    for (Map.Entry<String, WrittenBroker> each : byCause.entrySet()) {
+      assertEquals(
+          Reason.RUNNING, survey(each.getValue()).blocked().get(0).worst().reason(), each.getKey());
+      assertEquals(Verdict.CONSISTENT, compare(each.getValue()).verdict(), each.getKey());
+      assertEquals(List.of(), timeoutsIn(check(each.getValue())), each.getKey());
+    }
+  }
+
+  @Test
   void oldTimestampsAndAChangeOfLeaderDoNotMakeRecordsJoined() throws IOException {
     assertOutlook(
         Reason.RUNNING,
@@ -402,6 +489,13 @@ class TransactionSurveyTest {
         OpenTransactionResults.of(EvidenceView.shared(), survey(broker)).plan().actions().get(0);
     assertEquals(Map.of(PRODUCER, 0L), save.targets().get(0).startOffsetsByProducer());
     assertTrue(PlanWords.of(save).toString().contains("--producer 7 --offsets 0.."));
+  }
+
+  @Test
+  void openRecordsBelowTheLogStartAreSavedToo() throws IOException {
+    SurveyReport survey = survey(begun(0).deleteRecords().data(0, 13));
+    Action save = OpenTransactionResults.of(EvidenceView.shared(), survey).plan().actions().get(0);
+    assertTrue(PlanWords.of(save).toString().contains("--with-deleted"));
   }
 
   @Test
@@ -665,8 +759,9 @@ class TransactionSurveyTest {
   @Test
   void lateDataIsNotAbortedWhileALaterTransactionRuns() throws IOException {
     WrittenBroker broker = ended(false).data(0, 13).entry(EMPTY, 1, 20).entry(ONGOING, 1, 21);
-    assertOutlook(Reason.LATE_DATA, List.of(Note.STOP_PRODUCER), broker);
-    assertOutlook(Reason.LATE_DATA, List.of(Note.STOP_PRODUCER), broker.data(1, 22));
+    assertOutlook(Reason.LATE_DATA, List.of(Note.SAVE_OPEN_RECORDS, Note.STOP_PRODUCER), broker);
+    assertOutlook(
+        Reason.LATE_DATA, List.of(Note.SAVE_OPEN_RECORDS, Note.STOP_PRODUCER), broker.data(1, 22));
   }
 
   @Test
