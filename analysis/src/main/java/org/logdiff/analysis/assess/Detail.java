@@ -316,4 +316,11 @@ public record Detail(
   public Detail withTimeout(Timeout other) {
     return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, other, further);
   }
+
+  /**
+   * Whether the COMMIT of a running transaction would also expose records that were not committed.
+   */
+  public boolean isExposedByNextCommit() {
+    return has(Fact.JOINS_LATER_TRANSACTION) && !has(Fact.COMMITTED) && !has(Fact.MAY_BE_COMMITTED);
+  }
 }

@@ -113,9 +113,6 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       }
     }
     return (clauses.isEmpty() ? "" : " " + Phrases.capital(String.join("; ", clauses)) + ".")
-        + (byProducer.values().stream().anyMatch(Outlook::seemsLate)
-            ? " A commit can expose records of an earlier transaction."
-            : "")
         + timeouts;
   }
 

@@ -215,7 +215,7 @@ record TransactionWords(Subject subject) {
                 + subject.namedPartitions()
                 + " must stay hidden, stop their producer before it commits; do not abort them by hand")
         .say(
-            "They were never committed, but the same producer now runs another transaction in that partition, and one marker will end both. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
+            "They have not been committed. But their producer now runs a transaction in that partition, and one marker will end all of its open records. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
         .say(
             "If the report only suspects an earlier transaction, show the first saved records to the application's team. Records of the running transaction need no step.")
         .say(

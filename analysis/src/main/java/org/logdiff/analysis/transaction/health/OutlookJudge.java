@@ -645,10 +645,7 @@ public final class OutlookJudge {
   }
 
   private boolean mayHaveLostMarker() {
-    return data.mayLackMarkerWithin()
-        || data.has(Sign.MARKER_MAY_BE_LOST)
-        || data.has(Sign.COMPACTED_AFTER)
-        || !suspected.isEmpty();
+    return data.mayLackMarkerWithin() || data.has(Sign.COMPACTED_AFTER) || !suspected.isEmpty();
   }
 
   private boolean isYoung(Reason reason) {

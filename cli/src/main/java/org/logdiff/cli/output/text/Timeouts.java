@@ -24,7 +24,8 @@ public final class Timeouts {
         open.stream()
             .filter(each -> !each.isYoung())
             .flatMap(each -> each.timeout().stream())
-            .toList());
+            .toList(),
+        open.stream().anyMatch(each -> each.detail(false, true).isExposedByNextCommit()));
   }
 
   /** Each replica, and each lost marker, can have a finding about the same open records. */
@@ -39,10 +40,12 @@ public final class Timeouts {
             BinaryOperator.maxBy(Comparator.comparingLong(Timeout::records)));
       }
     }
-    return sentence(byProducer.values());
+    return sentence(
+        byProducer.values(),
+        findings.stream().anyMatch(each -> each.finding().detail().isExposedByNextCommit()));
   }
 
-  private static String sentence(Collection<Timeout> timeouts) {
+  private static String sentence(Collection<Timeout> timeouts, boolean canExpose) {
     if (timeouts.isEmpty()) {
       return "";
     }
@@ -50,10 +53,12 @@ public final class Timeouts {
     String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
     String records =
         Phrases.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
-    return transactions == 1
-        ? " Unless its producer commits first, the coordinator aborts a transaction at %s, which discards %s."
-            .formatted(first, records)
-        : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
-            .formatted(transactions, first, records);
+    String abort =
+        transactions == 1
+            ? " Unless its producer commits first, the coordinator aborts a transaction at %s, which discards %s."
+                .formatted(first, records)
+            : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
+                .formatted(transactions, first, records);
+    return abort + (canExpose ? " But a commit can expose older records." : "");
   }
 }
