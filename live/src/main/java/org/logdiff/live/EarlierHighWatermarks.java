@@ -50,13 +50,15 @@ final class EarlierHighWatermarks {
   }
 
   /**
-   * Empty after an election, because a new leader may have written other records at those offsets.
+   * Outdated after an election, because a new leader may have written other records at those
+   * offsets.
    */
   Optional<EarlierHighWatermark> of(ListedPartition listed, Brokers.Partition now) {
     boolean isSameLog =
         listed.leaderEpoch() == now.leaderEpoch()
             && Objects.equals(listed.topicId(), now.topicId());
-    return isSameLog ? Optional.ofNullable(answers.get(listed.name())) : Optional.empty();
+    return Optional.ofNullable(answers.get(listed.name()))
+        .map(answer -> isSameLog ? answer : answer.outdated());
   }
 
   void forget() {

@@ -223,7 +223,11 @@ final class ReplicaFetch {
             // Newer records of an open transaction may have been deleted, or be of a leader that no
             // broker has described yet.
             earlier
-                .filter(each -> each.offset() >= logStartOffset && lastEpoch <= now.leaderEpoch())
+                .map(
+                    each ->
+                        each.offset() >= logStartOffset && lastEpoch <= now.leaderEpoch()
+                            ? each
+                            : each.outdated())
                 .orElse(null));
     if (partition.topicId() != null) {
       Files.writeString(

@@ -20,7 +20,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  *     reported
  * @param producers null if the broker does not report them (before Kafka 2.8)
  * @param logBytes of all {@code .log} files, as they were fetched
- * @param earlier null if the leader was not asked, or the log may have been truncated since
+ * @param earlier null if the leader was not asked
  */
 public record FetchedReplica(
     int version,
@@ -45,7 +45,15 @@ public record FetchedReplica(
   }
 
   /** The leader's high watermark before {@code __transaction_state} was fetched. */
-  public record EarlierHighWatermark(long offset, long answeredMs) {}
+  public record EarlierHighWatermark(long offset, long answeredMs) {
+    /**
+     * For a log that may have other records at those offsets by now. No record is then known to be
+     * older.
+     */
+    public EarlierHighWatermark outdated() {
+      return new EarlierHighWatermark(-1, answeredMs);
+    }
+  }
 
   /** An entry of the replica's leader epoch cache. */
   public record Epoch(int epoch, long startOffset) {}

@@ -60,6 +60,7 @@ public record ReplicaEnd(
             .fetched()
             .map(FetchedReplica::earlier)
             .map(FetchedReplica.EarlierHighWatermark::offset)
+            .filter(offset -> offset >= 0)
             .orElse(Long.MAX_VALUE),
         replica.lastStop().isKnownClean(),
         Map.copyOf(epochs),

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -25,19 +26,20 @@ import org.logdiff.samples.Effort;
  */
 class BusyProducersLawTest {
   private static final Set<Count> OF_OUTCOMES =
-      Set.of(Count.WRONG_OUTCOME, Count.WRONG_ABORT, Count.WRONG_COMMIT, Count.WRONG_LATE_DATA);
+      Set.of(Count.WRONG_OUTCOME, Count.WRONG_ABORT, Count.WRONG_COMMIT);
 
   @TempDir Path work;
 
   /**
    * A skipped COMMIT before the data of a later producer epoch, and a coordinator's clock that is
-   * minutes ahead.
+   * minutes ahead: in copies, and with an election between the fetches.
    */
   @ParameterizedTest
-  @ValueSource(ints = {339, 356})
-  void recordsOfATransactionAreNotCalledLateData(int seed) throws IOException {
+  @ValueSource(ints = {339, 356, 599})
+  void recordsOfATransactionAreNeitherAbortedNorCalledLateData(int seed) throws IOException {
     TransactionLife life = TransactionLife.ofBusyProducers(seed, work);
     assertTrue(Collections.disjoint(life.wrongs(), OF_OUTCOMES), life.story());
+    assertFalse(life.wrongs().contains(Count.WRONG_LATE_DATA), life.story());
   }
 
   @Test

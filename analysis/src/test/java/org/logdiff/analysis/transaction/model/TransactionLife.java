@@ -413,6 +413,8 @@ public final class TransactionLife {
   private void compareCluster(Copying meanwhile) throws IOException {
     ModelFiles files = new ModelFiles(cluster, work.resolve("compared"));
     Map<String, FetchedReplica.EarlierHighWatermark> byLogAndEpoch = new HashMap<>();
+    FetchedReplica.EarlierHighWatermark outdated =
+        files.highWatermark(cluster.data.get(0)).outdated();
     cluster.data.forEach(
         log -> byLogAndEpoch.put(log.name + "@" + log.leaderEpoch, files.highWatermark(log)));
     meanwhile.run();
@@ -432,7 +434,9 @@ public final class TransactionLife {
     Map<String, Seen> seen = new HashMap<>();
     for (ModelLog log : held) {
       for (int node : log.running()) {
-        View view = files.fetch(node, log, byLogAndEpoch.get(log.name + "@" + log.leaderEpoch));
+        View view =
+            files.fetch(
+                node, log, byLogAndEpoch.getOrDefault(log.name + "@" + log.leaderEpoch, outdated));
         seen.put(log.name + "@" + node, seen(log, view));
       }
     }
