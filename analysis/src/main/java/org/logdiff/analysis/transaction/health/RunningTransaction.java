@@ -74,9 +74,14 @@ final class RunningTransaction {
 
   /** The first time that a broker has put into the log at or after its latest batch. */
   void brokerTimeFollows(long ms) {
-    markerAfterFirstMs = markerAfterFirstMs < 0 ? ms : markerAfterFirstMs;
+    brokerTimeFollowsFirst(ms);
     markerAfterLastMs = ms;
     awaitsMarker = false;
+  }
+
+  /** The same for a time that is only known to follow its first batch. */
+  void brokerTimeFollowsFirst(long ms) {
+    markerAfterFirstMs = markerAfterFirstMs < 0 ? ms : markerAfterFirstMs;
   }
 
   /** Of its first batch that is left; without one, of the last batch that the snapshot knows. */

@@ -176,6 +176,8 @@ public final class TransactionPass {
           boolean isPassed = each.lastOffset <= batch.lastOffset();
           if (isPassed) {
             each.brokerTimeFollows(brokerMs);
+          } else if (each.hasData) {
+            each.brokerTimeFollowsFirst(brokerMs);
           }
           return isPassed;
         });

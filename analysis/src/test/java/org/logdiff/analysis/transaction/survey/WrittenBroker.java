@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
@@ -44,6 +46,7 @@ final class WrittenBroker {
   private final InternalLog otherStates = new InternalLog();
   private final List<String> leaderEpochs = new ArrayList<>(List.of("0 0\n"));
   private int leaderEpoch;
+  private final Map<Long, byte[]> snapshots = new HashMap<>();
   private WrittenBroker otherPartition;
   private double[] leaderlessSeconds;
   private long nextOffset;
@@ -97,6 +100,17 @@ final class WrittenBroker {
   /** Another producer commits a record, which shows that the partition went on until then. */
   WrittenBroker goesOn(double seconds) {
     return data(OTHER, 0, seconds, 1).marker(OTHER, 0, seconds, true);
+  }
+
+  /** A producer snapshot at the log end, whose last batch is the producer's, at epoch 0. */
+  WrittenBroker snapshot(long openFromOffset) {
+    ByteBuffer file = ByteBuffer.allocate(56).putShort((short) 1).putInt(0).putInt(1);
+    file.putLong(PRODUCER).putShort((short) 0).putInt(1).putLong(nextOffset - 1).putInt(1);
+    file.putLong(T0).putInt(0).putLong(openFromOffset);
+    CRC32C crc = new CRC32C();
+    crc.update(file.array(), 6, file.capacity() - 6);
+    snapshots.put(nextOffset, file.putInt(2, (int) crc.getValue()).array());
+    return this;
   }
 
   WrittenBroker gap() {
@@ -284,6 +298,9 @@ final class WrittenBroker {
 
   private void writePartition(Path partition) throws IOException {
     Files.createDirectories(partition);
+    for (Map.Entry<Long, byte[]> each : snapshots.entrySet()) {
+      Files.write(partition.resolve("%020d.snapshot".formatted(each.getKey())), each.getValue());
+    }
     String segment = "0".repeat(20);
     Files.write(partition.resolve(segment + ".log"), log.toByteArray());
     Files.write(partition.resolve(segment + ".index"), new byte[0]);
