@@ -318,9 +318,9 @@ public record Detail(
   }
 
   /**
-   * Whether the COMMIT of a running transaction would also expose records that were not committed.
+   * Whether the COMMIT of a running transaction may also expose records that were not committed.
    */
-  public boolean isExposedByNextCommit() {
-    return has(Fact.JOINS_LATER_TRANSACTION) && !has(Fact.COMMITTED) && !has(Fact.MAY_BE_COMMITTED);
+  public boolean mayBeExposedByNextCommit() {
+    return has(Fact.JOINS_LATER_TRANSACTION) && !has(Fact.COMMITTED);
   }
 }

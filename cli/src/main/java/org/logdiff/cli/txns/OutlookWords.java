@@ -52,7 +52,9 @@ final class OutlookWords {
         + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
             ? ""
             : " " + Phrases.capital(shortIsrs(outlook)) + ".")
-        + (outlook.abortsAtMs() == null || outlook.isCurrent()
+        + (outlook.abortsAtMs() == null
+                || outlook.isCurrent()
+                || outlook.waiting() == Outlook.Waiting.HELPS
             ? ""
             : " The same producer has a later transaction here, which times out at "
                 + Times.readable(outlook.abortsAtMs())

@@ -30,11 +30,12 @@ record EarlierStart(
    * Whether the first records cannot be of the running transaction. No record's timestamp counts.
    */
   boolean isProven() {
+    long beforeStartMs = entry.startMs() - OutlookJudge.CLOCKS_APART_MS;
+    // The first comparison spares most transactions the alignment.
     return hasEarlierEpoch()
         || (mayShareEpoch()
-            && data.first().latestMs() < entry.startMs() - OutlookJudge.CLOCKS_APART_MS
-            && data.first().latestMs()
-                < entry.startMs() - OutlookJudge.CLOCKS_APART_MS - owners.coordinatorLeadMs());
+            && data.first().latestMs() < beforeStartMs
+            && data.first().latestMs() < beforeStartMs - owners.coordinatorLeadMs());
   }
 
   /** All records of a transaction have one producer epoch. */
@@ -55,7 +56,9 @@ record EarlierStart(
    * batch.
    */
   private boolean hasUnseenBeginning() {
+    // If all records are deleted, no marker changes what consumers read.
     return data.firstBatch().isEmpty()
+        && data.records() > 0
         && data.has(OpenData.Sign.LEADER_HAS_CHANGED)
         && evidence.log().sequenceOf(data.producerId(), evidence.partition()).stream()
                 .filter(each -> each.kind() != LoggedTransaction.Kind.AFTER_COPY)
@@ -74,7 +77,7 @@ record EarlierStart(
     Match first = owners.ofFirstRecord();
     return first.isComplete()
         && !first.mayBeLate()
-        && evidence.recheck() != OutlookJudge.Recheck.ENDED
+        && !mayHaveEndedSinceFetch()
         && !owners.match().isComplete();
   }
 
@@ -86,6 +89,15 @@ record EarlierStart(
     long writtenByMs = data.first().latestMs();
     return writtenByMs < latestStartMs() - ClockSkew.ASSUMED_MS
         && writtenByMs < startMs() - mostLeadMs();
+  }
+
+  private boolean mayHaveEndedSinceFetch() {
+    return switch (evidence.recheck()) {
+      case ENDED -> true;
+      case STILL_OPEN -> false;
+      case NOT_ASKED ->
+          evidence.age().earlier() == null && evidence.age().fetchedUntilMs() < entry.startMs();
+    };
   }
 
   /** A producer can send as soon as the abort is decided, even if the marker is delayed. */
@@ -148,12 +160,13 @@ record EarlierStart(
     long unmeasuredMs = OutlookJudge.CLOCKS_APART_MS + owners.coordinatorLeadMs();
     int leaderEpoch =
         data.batches().isEmpty() ? -1 : data.batches().get(data.batches().size() - 1).leaderEpoch();
+    boolean isWithinData = data.first().latestMs() <= data.last().brokerBeforeMs();
     return owners
         .measuredSkew()
         .filter(
             each ->
                 each.marker().leaderEpoch() == leaderEpoch
-                    && !data.has(OpenData.Sign.MARKER_MAY_BE_LOST)
+                    && (isWithinData || !data.has(OpenData.Sign.MARKER_MAY_BE_LOST))
                     && each.marker().coordinatorEpoch() == entry.leaderEpoch())
         .map(each -> each.skew().drifted(latestStartMs() - each.marker().lastMs()))
         .map(skew -> Math.min(unmeasuredMs, ClockSkew.ASSUMED_MS + Math.max(0, -skew.leastMs())))

@@ -481,11 +481,15 @@ public final class TransactionLife {
         .toList();
   }
 
-  /** Late data that is deleted by the time of the copy no longer shows that it was late. */
+  /**
+   * Late data that is deleted no longer shows that it was late. If all open records are deleted,
+   * their outcome does not matter.
+   */
   private boolean isOpenAndJoined(Batch first, View view) {
     return joined.contains(first)
         && isOpen(first, view)
-        && (first.transaction() != null || first.offset() >= view.startOffset());
+        && (first.transaction() == null ? List.of(first) : view.open().get(first.producerId()))
+            .stream().anyMatch(each -> each.offset() >= view.startOffset());
   }
 
   private Set<Abort> judge(SurveyReport report, Map<String, Seen> seen, boolean isOfCluster) {

@@ -411,6 +411,10 @@ class TransactionSurveyTest {
       ComparisonReport comparison = compare(broker);
       assertTrue(survey.blocked().get(0).worst().isJoined(), each.getKey());
       assertEquals(Verdict.UNDETERMINED, comparison.verdict(), each.getKey());
+      assertTrue(
+          comparison.partitions().get(0).findings().stream()
+              .anyMatch(finding -> finding.detail().mayBeExposedByNextCommit()),
+          each.getKey());
       for (List<ActionType> steps :
           List.of(
               stepsAboutProducers(check(broker)),
@@ -422,6 +426,20 @@ class TransactionSurveyTest {
             each.getKey());
       }
     }
+  }
+
+  @Test
+  void aRestartDoesNotHideTheMarkerAfterLateData() throws IOException {
+    WrittenBroker broker =
+        ended(true)
+            .data(0, LONG_AGO)
+            .goesOn(14)
+            .entry(ONGOING, 0, 17)
+            .data(0, LONG_AGO)
+            .snapshot(3)
+            .newLeader();
+    assertOutlook(
+        Reason.BEGAN_EARLIER, List.of(Note.SAVE_OPEN_RECORDS, Note.STOP_PRODUCER), broker, broker);
   }
 
   @Test

@@ -25,7 +25,7 @@ public final class Timeouts {
             .filter(each -> !each.isYoung())
             .flatMap(each -> each.timeout().stream())
             .toList(),
-        open.stream().anyMatch(each -> each.detail(false, true).isExposedByNextCommit()));
+        open.stream().anyMatch(each -> each.detail(false, true).mayBeExposedByNextCommit()));
   }
 
   /** Each replica, and each lost marker, can have a finding about the same open records. */
@@ -42,7 +42,7 @@ public final class Timeouts {
     }
     return sentence(
         byProducer.values(),
-        findings.stream().anyMatch(each -> each.finding().detail().isExposedByNextCommit()));
+        findings.stream().anyMatch(each -> each.finding().detail().mayBeExposedByNextCommit()));
   }
 
   private static String sentence(Collection<Timeout> timeouts, boolean canExpose) {
@@ -59,6 +59,6 @@ public final class Timeouts {
                 .formatted(first, records)
             : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
                 .formatted(transactions, first, records);
-    return abort + (canExpose ? " But a commit can expose older records." : "");
+    return abort + (canExpose ? " A commit exposes the older ones even if they were aborted." : "");
   }
 }
