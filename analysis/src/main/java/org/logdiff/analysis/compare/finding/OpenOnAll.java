@@ -120,6 +120,8 @@ public record OpenOnAll(
               .allMatch(context.cluster().leadership()::isOutOfSync)) {
         notes.add(needsLeader(data));
       }
+      OpenDataNotes.joined(context.partition(), outlook, transactions.lostOnAll())
+          .ifPresent(notes::add);
       return Optional.empty();
     }
     OpenDataNotes.mayHaveLostMarker(context.partition(), outlook)

@@ -40,7 +40,12 @@ public final class OpenDataNotes {
                     each.producerId() == data.producerId()
                         && each.isOpen()
                         && each.question(partition).isPresent());
-    if (!outlook.isJoined() || !outlook.lostOnAll().isEmpty() || isAsked) {
+    // Several producer epochs show it even if the coordinator's log is missing or cannot decide.
+    boolean isJoined =
+        outlook.isJoined()
+            || (data.firstEpoch() < data.epoch()
+                && outlook.waiting() != Outlook.Waiting.DOES_NOT_HELP);
+    if (!isJoined || !outlook.lostOnAll().isEmpty() || isAsked) {
       return Optional.empty();
     }
     return Optional.of(

@@ -20,25 +20,31 @@ import org.logdiff.analysis.transaction.model.TransactionLife.Count;
 import org.logdiff.samples.Effort;
 
 /**
- * The commands state no false outcome and plan no wrong marker, at any commit rate and any skew.
- * The other answers, such as that a copy is newer than a marker, assume clocks that are less than
- * 45 seconds apart.
+ * The commands state no false outcome, plan no wrong marker, and overlook no joined records, at any
+ * commit rate and any skew. The other answers, such as that a copy is newer than a marker, assume
+ * clocks that are less than 45 seconds apart.
  */
 class BusyProducersLawTest {
-  private static final Set<Count> OF_OUTCOMES =
-      Set.of(Count.WRONG_OUTCOME, Count.WRONG_ABORT, Count.WRONG_COMMIT);
+  private static final Set<Count> AT_ANY_SKEW =
+      Set.of(
+          Count.WRONG_CONSISTENT_WITH_JOINED,
+          Count.WRONG_WAITING_FOR_JOINED,
+          Count.WRONG_OUTCOME,
+          Count.WRONG_ABORT,
+          Count.WRONG_COMMIT);
 
   @TempDir Path work;
 
   /**
    * A skipped COMMIT before the data of a later producer epoch, and a coordinator's clock that is
-   * minutes ahead: in copies, and with an election between the fetches.
+   * minutes ahead: in copies, and with an election between the fetches. In the last history, only
+   * the producer epochs show that records are joined.
    */
   @ParameterizedTest
-  @ValueSource(ints = {339, 356, 599})
+  @ValueSource(ints = {339, 356, 599, 818})
   void recordsOfATransactionAreNeitherAbortedNorCalledLateData(int seed) throws IOException {
     TransactionLife life = TransactionLife.ofBusyProducers(seed, work);
-    assertTrue(Collections.disjoint(life.wrongs(), OF_OUTCOMES), life.story());
+    assertTrue(Collections.disjoint(life.wrongs(), AT_ANY_SKEW), life.story());
     assertFalse(life.wrongs().contains(Count.WRONG_LATE_DATA), life.story());
   }
 
@@ -52,7 +58,7 @@ class BusyProducersLawTest {
         seed++) {
       TransactionLife life = TransactionLife.ofBusyProducers(seed, work.resolve("seed" + seed));
       if (life.wrongs().stream()
-          .anyMatch(each -> life.hasCloseClocks() || OF_OUTCOMES.contains(each))) {
+          .anyMatch(each -> life.hasCloseClocks() || AT_ANY_SKEW.contains(each))) {
         wrongs.put(seed, life.wrongs());
         System.out.println("seed " + seed + "\n" + life.story());
       }
