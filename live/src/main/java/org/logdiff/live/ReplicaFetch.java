@@ -228,7 +228,8 @@ final class ReplicaFetch {
                         each.offset() >= logStartOffset && lastEpoch <= now.leaderEpoch()
                             ? each
                             : each.outdated())
-                .orElse(null));
+                .orElse(null),
+            endOffsetAtStart);
     if (partition.topicId() != null) {
       Files.writeString(
           directory.resolve(PartitionMetadata.FILE_NAME),

@@ -21,6 +21,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  * @param producers null if the broker does not report them (before Kafka 2.8)
  * @param logBytes of all {@code .log} files, as they were fetched
  * @param earlier null if the leader was not asked
+ * @param logEndOffsetAtStart on the broker, before the fetch; null in the files of earlier releases
  */
 public record FetchedReplica(
     int version,
@@ -36,7 +37,8 @@ public record FetchedReplica(
     boolean hasAllAborted,
     List<Epoch> leaderEpochs,
     List<Producer> producers,
-    EarlierHighWatermark earlier) {
+    EarlierHighWatermark earlier,
+    Long logEndOffsetAtStart) {
   public static final String FILE_NAME = "logdiff-replica.json";
 
   public FetchedReplica {
@@ -89,6 +91,15 @@ public record FetchedReplica(
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Whether the broker has not served all records that it had. They may be committed: a new
+   * leader's high watermark can be behind its predecessor's, and stays so below min.insync.replicas
+   * ({@code Partition.maybeIncrementLeaderHW}; seen on Kafka 4.4.0).
+   */
+  public boolean lacksTail() {
+    return logEndOffsetAtStart != null && highWatermark < logEndOffsetAtStart;
   }
 
   public byte[] toJson() throws IOException {

@@ -119,7 +119,9 @@ final class StateLogCopy {
 
   private void fetched(FetchedReplica fetched) {
     highWatermark = OptionalLong.of(fetched.highWatermark());
-    fetchedFromMs = fetched.wasInIsr() ? fetched.readFromMs() : -1;
+    // Without the tail, neither the time of the fetch nor its high watermarks date the entries.
+    stored = stored.filter(any -> !fetched.lacksTail());
+    fetchedFromMs = fetched.wasInIsr() && !fetched.lacksTail() ? fetched.readFromMs() : -1;
     currentAsOfMs = fetchedFromMs;
   }
 

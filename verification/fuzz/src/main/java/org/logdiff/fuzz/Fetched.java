@@ -64,7 +64,8 @@ public final class Fetched {
         true,
         List.of(new FetchedReplica.Epoch(0, 0)),
         List.of(new FetchedReplica.Producer(0, 0, 1, 1, -1, -1)),
-        new FetchedReplica.EarlierHighWatermark(END_OFFSET, 0));
+        new FetchedReplica.EarlierHighWatermark(END_OFFSET, 0),
+        END_OFFSET);
   }
 
   private static FetchManifest manifest(int node) {

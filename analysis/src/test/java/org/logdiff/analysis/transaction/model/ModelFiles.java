@@ -284,9 +284,8 @@ record ModelFiles(ModelCluster cluster, Path root) {
                 .map(each -> new FetchedReplica.Epoch(each.getKey(), each.getValue()))
                 .toList(),
             producers(log),
-            earlier != null && earlier.offset() < view.startOffset()
-                ? earlier.outdated()
-                : earlier);
+            earlier != null && earlier.offset() < view.startOffset() ? earlier.outdated() : earlier,
+            view.endOffset());
     Files.write(directory.resolve(FetchedReplica.FILE_NAME), manifest.toJson());
     return view;
   }
