@@ -20,6 +20,10 @@ public record MissingState(Why why, List<Integer> partitions) {
     UNREADABLE,
     /** Nothing shows that the copies were taken after the data was written. */
     OLDER,
+    /**
+     * The copies are older than an outage of the data's partition, which can have cost a marker.
+     */
+    BEFORE_OUTAGE,
     /** Nothing shows the number of partitions, so this one and higher ones may exist. */
     UNCOUNTED
   }
@@ -47,6 +51,8 @@ public record MissingState(Why why, List<Integer> partitions) {
           case ABSENT -> isOne ? " was not read" : " were not read";
           case UNREADABLE -> isOne ? " is partly unreadable" : " are partly unreadable";
           case OLDER -> " may have been copied before the data was written";
+          case BEFORE_OUTAGE ->
+              " seems to have been copied before the end of an outage of this partition";
           case UNCOUNTED ->
               " may exist, because only the metadata log or the running cluster shows the number of partitions";
         };

@@ -142,6 +142,7 @@ public final class Outlooks {
       ReplicaSource source,
       ReplicaFacts facts,
       Optional<ShortIsr> shortIsr,
+      LeaderHistory history,
       List<LostOnAll> lostOnAll,
       OpenData data,
       boolean asksAlways) {
@@ -154,6 +155,7 @@ public final class Outlooks {
                 isInUse,
                 recheck(source, data),
                 shortIsr,
+                history,
                 coordinator,
                 coordinators,
                 lostOnAll),
