@@ -198,7 +198,7 @@ record TransactionWords(Subject subject) {
   Advice askCoordinator() {
     return new AdviceBuilder(
             (subject.has(Provision.START_COORDINATORS)
-                    ? "If a partition of __transaction_state has no leader, start its brokers. "
+                    ? "If a partition of __transaction_state has no leader or is below min.insync.replicas, start its brokers. "
                     : "")
                 + "Ask the coordinator about the open transaction in "
                 + subject.partitions()

@@ -86,7 +86,10 @@ public final class Coordinators {
           || log.presentEntryOf(producerId).filter(Coordinators::isEpochExhausted).isPresent()) {
         continue;
       } else {
-        why = isOffline(number) ? Why.OFFLINE : Why.OLDER;
+        why =
+            isOffline(number)
+                ? Why.OFFLINE
+                : coverage.lacksTail() ? Why.HIGH_WATERMARK_STUCK : Why.OLDER;
       }
       missing.computeIfAbsent(why, any -> new ArrayList<>()).add(number);
     }
@@ -307,7 +310,7 @@ public final class Coordinators {
 
   /** Whether a partition that may have a producer's entry takes no writes. */
   boolean mayBeBlocked(MissingState missing) {
-    return missing.why() == Why.OFFLINE
+    return missing.isBlocked()
         || (missing.partitions().stream()
                 .flatMap(number -> shortIsr(number).stream())
                 .anyMatch(ShortIsr::refusesWrites)

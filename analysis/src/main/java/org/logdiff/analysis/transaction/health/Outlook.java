@@ -216,11 +216,10 @@ public record Outlook(
 
   private boolean mayCoordinatorBeDown() {
     return missing.stream()
-        .map(MissingState::why)
         .anyMatch(
-            why ->
-                why == MissingState.Why.OFFLINE
-                    || (why == MissingState.Why.ABSENT && data.has(OpenData.Sign.FETCHED)));
+            each ->
+                each.isBlocked()
+                    || (each.why() == MissingState.Why.ABSENT && data.has(OpenData.Sign.FETCHED)));
   }
 
   private Outlook with(Reason other, Boolean outcome, boolean abandoned) {

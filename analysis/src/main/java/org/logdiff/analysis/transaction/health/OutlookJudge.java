@@ -714,7 +714,7 @@ public final class OutlookJudge {
         && data.records() > 0
         && data.stableOffset() == data.firstOffset()
         && !data.has(Sign.COMPACTED_AFTER)
-        && missing.stream().noneMatch(each -> each.why() == MissingState.Why.OFFLINE)
+        && missing.stream().noneMatch(MissingState::isBlocked)
         && YoungTransactions.include(
             data,
             evidence.age(),

@@ -31,7 +31,8 @@ record UnattributedData(
     return suspected.stream()
         .anyMatch(
             each ->
-                each.doubt() == Doubt.MAY_HAVE_GONE_ON || each.doubt() == Doubt.MAY_BE_LATE_DATA);
+                (data.hasSeveralLeaders() && each.doubt() != Doubt.NO_SIGN_OF_LOSS)
+                    || each.doubt() == Doubt.MAY_BE_LATE_DATA);
   }
 
   private boolean mayHaveComeLate() {

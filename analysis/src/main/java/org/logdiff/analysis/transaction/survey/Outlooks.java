@@ -302,7 +302,7 @@ public final class Outlooks {
           new NotExamined(
               null,
               MissingState.inWords(List.copyOf(unserved)),
-              "not fetched from the cluster, and needed to judge an open transaction",
+              "not fetched from the cluster, or only in part, and needed to judge an open transaction",
               true));
     }
     return notes;

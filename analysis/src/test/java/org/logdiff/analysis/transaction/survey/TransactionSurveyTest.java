@@ -581,6 +581,7 @@ class TransactionSurveyTest {
               .toJson());
       StateCoverage coverage = TransactionCoordinatorLog.readAll(logDirs, 1).coverage().get(0);
       assertEquals(logEndOffset == 3 ? ms(HOUR) : -1, coverage.fetchedFromMs());
+      assertEquals(logEndOffset > 3, coverage.lacksTail());
       assertEquals(logEndOffset == 3, coverage.asOfMs() == ms(HOUR));
     }
   }
