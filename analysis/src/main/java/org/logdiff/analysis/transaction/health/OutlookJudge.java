@@ -222,7 +222,12 @@ public final class OutlookJudge {
           seemsToBeginEarlier();
       case TOO_OLD, NO_ENTRY, ENTRY_OLDER ->
           isEntryOutdated
-              || new UnattributedData(data, evidence.age(), suspected, mayCoordinatorBeBlocked())
+              || new UnattributedData(
+                      data,
+                      evidence.age(),
+                      evidence.history(),
+                      suspected,
+                      mayCoordinatorBeBlocked())
                   .mayBeJoined();
       case LATE_DATA, MARKER_LOST_ON_ALL_REPLICAS ->
           !missing.isEmpty()

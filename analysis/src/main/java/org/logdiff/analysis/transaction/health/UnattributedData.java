@@ -3,9 +3,11 @@ package org.logdiff.analysis.transaction.health;
 import java.util.List;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.ProducerProtocol;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * Open data whose transaction is unknown, because the coordinator's log is missing or too old.
@@ -14,7 +16,11 @@ import org.logdiff.analysis.witness.alignment.ClockSkew;
  * @param suspected the parts of the data that a change of leader may have left without markers
  */
 record UnattributedData(
-    OpenData data, ReplicaAge age, List<LostOnAll> suspected, boolean mayCoordinatorBeBlocked) {
+    OpenData data,
+    ReplicaAge age,
+    LeaderHistory history,
+    List<LostOnAll> suspected,
+    boolean mayCoordinatorBeBlocked) {
 
   /** Whether the partition's own log suggests that a later transaction will decide the records. */
   boolean mayBeJoined() {
@@ -22,17 +28,33 @@ record UnattributedData(
         || (data.records() > 0
             && !ProducerProtocol.isProtocol2In(data.batches(), data.epoch())
             && (data.hasGapWithin()
-                || data.mayLackDeletedMarker()
+                || (data.mayLackDeletedMarker() && mayHaveHadOutage())
                 || wasOpenInOutage()
                 || mayHaveComeLate()));
   }
 
+  /** Two clean elections leave an idle partition with the same leader epochs as an outage does. */
   private boolean wasOpenInOutage() {
     return suspected.stream()
-        .anyMatch(
-            each ->
-                (data.hasSeveralLeaders() && each.doubt() != Doubt.NO_SIGN_OF_LOSS)
-                    || each.doubt() == Doubt.MAY_BE_LATE_DATA);
+            .anyMatch(
+                each ->
+                    data.hasSeveralLeaders()
+                        ? each.doubt() != Doubt.NO_SIGN_OF_LOSS
+                        : each.doubt() == Doubt.MAY_BE_LATE_DATA)
+        && (data.hasSeveralLeaders()
+            || mayCoordinatorBeBlocked
+            || data.has(OpenData.Sign.FETCHED)
+            || data.firstBatch()
+                .flatMap(first -> history.endOfLastOutageAfter(first.leaderEpoch()))
+                .isPresent());
+  }
+
+  /** A time without a leader and the election after it take one leader epoch each. */
+  private boolean mayHaveHadOutage() {
+    int leaderEpoch =
+        data.batches().stream().mapToInt(ProducerBatch::leaderEpoch).reduce(0, Math::max);
+    return history.endOfLastOutageAfter(0).isPresent()
+        || (leaderEpoch > 1 && history.mayLoseMarkers(0, leaderEpoch));
   }
 
   private boolean mayHaveComeLate() {

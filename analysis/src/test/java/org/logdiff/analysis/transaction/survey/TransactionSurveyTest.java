@@ -484,6 +484,8 @@ class TransactionSurveyTest {
         Map.of(
             "a rolling restart",
             new WrittenBroker().data(0, 10).newLeader().data(0, 70),
+            "two elections in an idle partition",
+            new WrittenBroker().data(0, 10).newLeader().newLeader(),
             "sent after the abort",
             abortedWithoutEntries(0).data(0, 13).data(0, 70),
             "its input always lags",
