@@ -175,7 +175,6 @@ final class Coordinator {
                         source,
                         facts,
                         ShortIsr.of(source.partition(), metadata, GivenConfig.NONE),
-                        LeaderHistory.of(metadata, source.partition(), List.of(source)),
                         List.of(),
                         data,
                         true))
@@ -253,9 +252,7 @@ final class Coordinator {
     List<Outlook> open =
         facts.open().stream()
             .filter(data -> asked.contains(data.producerId()))
-            .map(
-                data ->
-                    ofCluster().of(source, facts, shortIsr, history, losses, data, false).outlook())
+            .map(data -> ofCluster().of(source, facts, shortIsr, losses, data, false).outlook())
             .toList();
     if (open.stream().anyMatch(each -> !each.lostOnAll().isEmpty())) {
       contradictions.remove(source.directory()); // the log is whole, and never had the marker

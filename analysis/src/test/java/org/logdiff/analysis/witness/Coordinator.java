@@ -257,7 +257,6 @@ final class Coordinator {
                 true,
                 left.stream().mapToLong(Written::timestampMs).max().orElse(-1),
                 -1,
-                false,
                 List.of())));
   }
 

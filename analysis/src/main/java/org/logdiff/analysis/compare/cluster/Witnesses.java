@@ -283,7 +283,6 @@ public final class Witnesses {
                   false,
                   OutlookJudge.Recheck.NOT_ASKED,
                   ShortIsr.of(partition, metadata(), given),
-                  LeaderHistory.of(metadata(), partition, List.of()),
                   coordinator().forOneTask(),
                   coordinators,
                   lostOnAll),

@@ -40,19 +40,20 @@ public final class OpenDataNotes {
                     each.producerId() == data.producerId()
                         && each.isOpen()
                         && each.question(partition).isPresent());
-    if (!(outlook.isJoined() || outlook.mayBeJoined())
-        || !outlook.lostOnAll().isEmpty()
-        || isAsked) {
+    // Several producer epochs show it even if the coordinator's log is missing or cannot decide.
+    boolean isJoined =
+        outlook.isJoined()
+            || (data.firstEpoch() < data.epoch()
+                && outlook.waiting() != Outlook.Waiting.DOES_NOT_HELP);
+    if (!isJoined || !outlook.lostOnAll().isEmpty() || isAsked) {
       return Optional.empty();
     }
     return Optional.of(
         new NotExamined(
             null,
-            "the outcome of producer %d's records from offset %d"
+            "whether the records of producer %d from offset %d get the right outcome"
                 .formatted(data.producerId(), data.firstOffset()),
-            outlook.isJoined() || outlook.abortsAtMs() != null
-                ? "the records seem to begin before the coordinator's current transaction, whose marker will decide them too"
-                : "the first records may be of an earlier transaction, and the producer's next marker decides them all. An answer needs the producer's current entry in __transaction_state",
+            "they seem to begin before the coordinator's current transaction, whose marker will decide them too",
             true));
   }
 

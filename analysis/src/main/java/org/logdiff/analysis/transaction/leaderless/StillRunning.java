@@ -2,7 +2,6 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -22,25 +21,15 @@ final class StillRunning implements OtherCause {
           ? Verdict.RULED_OUT
           : Verdict.EXPLAINS;
     }
-    if (!suspect.data().isOpen() || suspect.endsEpoch()) {
+    if (!suspect.data().isOpen() || suspect.endsEpoch() || suspect.interrupted().isAtLogEnd()) {
       return Verdict.RULED_OUT;
     }
-    if (maySpanTwoTransactions(suspect)) {
-      return Verdict.leaves(Doubt.MAY_HAVE_GONE_ON);
-    }
-    return suspect.interrupted().isAtLogEnd() ? Verdict.RULED_OUT : Verdict.EXPLAINS;
-  }
-
-  /** Without the entries, open data on both sides of an outage can be one transaction or two. */
-  private static boolean maySpanTwoTransactions(UnmarkedData suspect) {
-    LeaderHistory history = suspect.history();
+    // Without the entries, open data on both sides of an outage can be one transaction or two.
     return !suspect.data().showsProtocol2()
-        && (history.maySkipMarkers()
-            || suspect.outagesAfterAnyStretch().stream().anyMatch(LeaderHistory.Outage::isUnclean))
-        && Stream.concat(
-                Stream.of(suspect.interrupted()),
-                suspect.stretches().stream().filter(history::mayLoseMarkerAfter))
-            .anyMatch(each -> !each.isAtLogEnd() && !each.hasGapAfter());
+            && suspect.history().maySkipMarkers()
+            && !suspect.interrupted().hasGapAfter()
+        ? Verdict.leaves(Doubt.MAY_HAVE_GONE_ON)
+        : Verdict.EXPLAINS;
   }
 
   /** An older client keeps its epoch, so only its next marker shows where one transaction ended. */
