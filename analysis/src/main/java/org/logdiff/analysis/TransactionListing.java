@@ -253,7 +253,7 @@ public final class TransactionListing {
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {
       Outlooks.Judged judged =
-          outlooks.of(choice.source(), facts, shortIsr, lost, data, open.isEmpty());
+          outlooks.of(choice.source(), facts, shortIsr, history, lost, data, open.isEmpty());
       if (open.isEmpty()) {
         sibling =
             judged

@@ -103,6 +103,10 @@ public record Detail(
     OPEN_ON_ALL_REPLICAS,
     /** The producer runs a later transaction, whose marker will end the open one too. */
     JOINS_LATER_TRANSACTION,
+    /** The first open records may be of an earlier transaction than the last ones. */
+    MAY_BEGIN_EARLIER,
+    /** A partition that may have the coordinator's entry is offline, or was not served whole. */
+    COORDINATOR_MAY_BE_DOWN,
     /** The metadata log was not given, and its times without a leader may decide the outcome. */
     METADATA_MAY_DECIDE,
     /** The coordinator runs the open transaction, and is not late. */

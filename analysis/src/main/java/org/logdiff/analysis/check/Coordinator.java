@@ -175,6 +175,7 @@ final class Coordinator {
                         source,
                         facts,
                         ShortIsr.of(source.partition(), metadata, GivenConfig.NONE),
+                        LeaderHistory.of(metadata, source.partition(), List.of(source)),
                         List.of(),
                         data,
                         true))
@@ -252,7 +253,9 @@ final class Coordinator {
     List<Outlook> open =
         facts.open().stream()
             .filter(data -> asked.contains(data.producerId()))
-            .map(data -> ofCluster().of(source, facts, shortIsr, losses, data, false).outlook())
+            .map(
+                data ->
+                    ofCluster().of(source, facts, shortIsr, history, losses, data, false).outlook())
             .toList();
     if (open.stream().anyMatch(each -> !each.lostOnAll().isEmpty())) {
       contradictions.remove(source.directory()); // the log is whole, and never had the marker

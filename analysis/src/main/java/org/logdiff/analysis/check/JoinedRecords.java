@@ -116,7 +116,10 @@ final class JoinedRecords {
             .inferred(
                 "the first records may be of an earlier transaction, whose marker is lost or came before them",
                 "section 6")
-            .assuming(ClockSkew.WITHIN_MARGIN)
+            .assuming(
+                outlook.reason() == Outlook.Reason.BEGAN_EARLIER
+                    ? ClockSkew.ASSUMED
+                    : ClockSkew.WITHIN_MARGIN)
             .effectOnCommitted(
                 "the last stable offset is held at "
                     + Math.max(data.firstOffset(), findings.context().replica().logStartOffset())));

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SubstitutedBatch;
@@ -62,7 +63,7 @@ final class MetadataCut implements Function<RecordCursor, SubstitutedBatch.Subst
     if (record.type().filter(type -> record.version() > type.latestVersion()).isPresent()) {
       return Arrays.copyOf(value, FRAME_BYTES); // a reader must still see that it cannot go on
     }
-    if (record.body() instanceof MetadataBody.Topic topic && !selection.takesAnyOf(topic.name())) {
+    if (record.body() instanceof MetadataBody.Topic topic && !isKept(topic.name())) {
       otherTopics.add(topic.topicId());
     }
     return isNeeded(record.body()) ? value : NO_OP;
@@ -79,13 +80,13 @@ final class MetadataCut implements Function<RecordCursor, SubstitutedBatch.Subst
       return !isOfOtherTopic(change.topicId());
     }
     if (body instanceof MetadataBody.ClearElr clear) {
-      return clear.topicName().isEmpty() || selection.takesAnyOf(clear.topicName());
+      return clear.topicName().isEmpty() || isKept(clear.topicName());
     }
     if (body instanceof MetadataBody.Config config) {
       return (TopicConfigSynonyms.isKnown(config.name()) || HARMLESS_CONFIG.contains(config.name()))
           && (config.resourceType() == MetadataBody.Config.BROKER
               || (config.resourceType() == MetadataBody.Config.TOPIC
-                  && selection.takesAnyOf(config.resourceName())));
+                  && isKept(config.resourceName())));
     }
     return body instanceof MetadataBody.RemoveTopic
         || body instanceof MetadataBody.RegisterBroker
@@ -97,5 +98,10 @@ final class MetadataCut implements Function<RecordCursor, SubstitutedBatch.Subst
         || body instanceof MetadataBody.BeginTransaction
         || body instanceof MetadataBody.EndTransaction
         || body instanceof MetadataBody.AbortTransaction;
+  }
+
+  /** Whether a transaction can end depends on the leader and the ISR of its coordinator. */
+  private boolean isKept(String topic) {
+    return selection.takesAnyOf(topic) || topic.equals(TransactionCoordinatorLog.TOPIC);
   }
 }

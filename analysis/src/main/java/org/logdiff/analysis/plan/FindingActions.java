@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -308,6 +309,7 @@ final class FindingActions {
     return type == SAVE_COPIES
         || type == Note.HOLD_PRODUCER
         || type == Note.SAVE_OPEN_RECORDS
+        || type == Note.DECIDE_BEFORE_COORDINATOR
         || type == Note.WAIT_FOR_TRANSACTION
         || type == Note.SIMULATE_ALL_STARTS
         || type == Note.AVOID_ELECTIONS
@@ -442,16 +444,29 @@ final class FindingActions {
 
   private List<ActionType> ofOpenTransaction(Detail detail) {
     List<ActionType> types = new ArrayList<>();
-    if (detail.timeout() != null) {
+    if (detail.timeout() != null || detail.has(Fact.MAY_BEGIN_EARLIER)) {
       types.add(Note.SAVE_OPEN_RECORDS);
     }
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
-      types.add(Note.HOLD_PRODUCER);
+      // To stop a producer that runs a later transaction would abort the older records too.
+      types.add(detail.has(Fact.MAY_BEGIN_EARLIER) ? Note.ASK_COORDINATOR : Note.HOLD_PRODUCER);
+    }
+    if (detail.has(Fact.MAY_BEGIN_EARLIER) && endsWhenCoordinatorIsBack(detail)) {
+      types.add(Note.DECIDE_BEFORE_COORDINATOR);
     }
     if (!detail.has(Fact.IS_NOT_AWAITED)) {
       types.addAll(toEnd(detail));
     }
-    return types;
+    return types.stream().distinct().toList();
+  }
+
+  /** A known outcome and a known later transaction have steps of their own. */
+  private static boolean endsWhenCoordinatorIsBack(Detail detail) {
+    return Stream.of(Fact.WAITS_FOR_ISR, Fact.COORDINATOR_IS_LATE, Fact.COORDINATOR_MAY_BE_DOWN)
+            .anyMatch(detail::has)
+        && !detail.has(Fact.COORDINATOR_WRITES_MARKER)
+        && !detail.has(Fact.JOINS_LATER_TRANSACTION)
+        && !detail.has(Fact.COMMITTED);
   }
 
   /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */
@@ -483,7 +498,6 @@ final class FindingActions {
       types.add(COMPARE_FIRST);
     } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && !detail.has(Fact.MAY_BE_COMMITTED)) {
       // A producer that is stopped aborts its later transaction, and these records with it.
-
       types.add(Note.STOP_PRODUCER);
     }
     if (detail.has(Fact.MAY_BE_COMMITTED)) {

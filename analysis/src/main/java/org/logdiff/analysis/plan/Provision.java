@@ -60,6 +60,11 @@ public enum Provision {
   RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION),
   /** The plan has no step that waits for the running transaction. */
   RESTORE_JOB_MEANWHILE(Note.SAVE_OPEN_RECORDS),
+  /** No timeout is ahead that the report could name. */
+  SAVE_BEFORE_NEXT_MARKER(Note.SAVE_OPEN_RECORDS),
+  /** The first records may be those of a healthy transaction. */
+  MAY_BE_ONE_TRANSACTION(Note.STOP_PRODUCER, Note.FIND_OUTCOME),
+  START_COORDINATORS(Note.ASK_COORDINATOR),
   /** A restart aborts the later transaction, and the older records with it. */
   KEEP_PRODUCER_RUNNING(Note.FIND_OUTCOME),
   ADD_METADATA_LOG(Note.FIND_OUTCOME),
@@ -222,7 +227,29 @@ public enum Provision {
                               && each.has(Detail.Fact.FROM_RUNNING_BROKER));
       case KEEP_PRODUCER_RUNNING ->
           target ->
-              target.details().anyMatch(each -> each.has(Detail.Fact.JOINS_LATER_TRANSACTION));
+              target
+                  .details()
+                  .anyMatch(
+                      each ->
+                          each.has(Detail.Fact.JOINS_LATER_TRANSACTION)
+                              || each.has(Detail.Fact.MAY_BEGIN_EARLIER));
+      case SAVE_BEFORE_NEXT_MARKER ->
+          target ->
+              target
+                  .details()
+                  .anyMatch(
+                      each -> each.has(Detail.Fact.MAY_BEGIN_EARLIER) && each.timeout() == null);
+      case MAY_BE_ONE_TRANSACTION ->
+          target ->
+              target
+                  .details()
+                  .anyMatch(
+                      each ->
+                          each.has(Detail.Fact.MAY_BEGIN_EARLIER)
+                              && !each.has(Detail.Fact.LOST_IN_LEADER_CHANGE));
+      case START_COORDINATORS ->
+          target ->
+              target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_MAY_BE_DOWN));
       case RESTORE_JOB_MEANWHILE ->
           target -> target.details().anyMatch(each -> each.has(Detail.Fact.IS_NOT_AWAITED));
       case SAVE_COMMITTED_RECORDS ->

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.BitSet;
+import java.util.List;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * At which epochs a producer's batches in one partition show transaction protocol 2, under which an
@@ -12,7 +14,7 @@ import java.util.BitSet;
  * protocol shows at either epoch. The producer is *seen to speak protocol 2* at e if that shows at
  * e+1 or below, and it cannot have gone back since.
  */
-final class ProducerProtocol {
+public final class ProducerProtocol {
   /** Epochs of data that a COMMIT one above follows, or an end one above and then data at that. */
   private final BitSet raised = new BitSet(0);
 
@@ -22,21 +24,38 @@ final class ProducerProtocol {
   private int dataEpoch = -1;
   private boolean hasEndOneAbove;
 
+  /** Whether a producer's last batches show protocol 2 at an epoch. */
+  public static boolean isProtocol2In(List<ProducerBatch> batches, int epoch) {
+    ProducerProtocol protocol = new ProducerProtocol();
+    batches.forEach(
+        each ->
+            protocol.add(each.epoch(), each.isData(), each.type() == ProducerBatch.Type.COMMIT));
+    return protocol.isProtocol2(epoch);
+  }
+
   /** Takes the producer's next batch. */
   void add(ProducerEvent event) {
-    int epoch = event.producerEpoch();
-    if (event.kind() == ProducerEvent.Kind.DATA) {
+    if (event.kind() != ProducerEvent.Kind.OTHER_CONTROL) {
+      add(
+          event.producerEpoch(),
+          event.kind() == ProducerEvent.Kind.DATA,
+          event.kind() == ProducerEvent.Kind.COMMIT);
+    }
+  }
+
+  private void add(int epoch, boolean isData, boolean isCommit) {
+    if (isData) {
       if (hasEndOneAbove && epoch == dataEpoch + 1) {
         raise();
       }
       dataEpoch = epoch;
       hasEndOneAbove = false;
-    } else if (dataEpoch >= 0 && event.kind() != ProducerEvent.Kind.OTHER_CONTROL) {
+    } else if (dataEpoch >= 0) {
       if (epoch == dataEpoch) {
         keep();
       } else if (epoch == dataEpoch + 1) {
         hasEndOneAbove = true;
-        if (event.kind() == ProducerEvent.Kind.COMMIT) {
+        if (isCommit) {
           raise();
         }
       }

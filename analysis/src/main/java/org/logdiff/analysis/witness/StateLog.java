@@ -70,6 +70,7 @@ record StateLog(
         isIntact,
         copies.stream().mapToLong(StateLogCopy::currentAsOfMs).max().orElse(-1),
         copies.stream().mapToLong(StateLogCopy::fetchedFromMs).max().orElse(-1),
+        copies.stream().allMatch(StateLogCopy::lacksTail),
         copies.stream()
             .filter(copy -> copy.highWatermark().orElse(0) <= end)
             .flatMap(copy -> copy.checkpoint().stream())

@@ -45,6 +45,7 @@ final class StateLogCopy {
   private long currentAsOfMs = -1;
   private long fetchedFromMs = -1;
   private Optional<StateCoverage.Checkpoint> checkpoint = Optional.empty();
+  private boolean lacksTail;
   private int noted;
 
   private Optional<OffsetCheckpoint> stored = Optional.empty();
@@ -119,9 +120,10 @@ final class StateLogCopy {
 
   private void fetched(FetchedReplica fetched) {
     highWatermark = OptionalLong.of(fetched.highWatermark());
+    lacksTail = fetched.lacksTail();
     // Without the tail, neither the time of the fetch nor its high watermarks date the entries.
-    stored = stored.filter(any -> !fetched.lacksTail());
-    fetchedFromMs = fetched.wasInIsr() && !fetched.lacksTail() ? fetched.readFromMs() : -1;
+    stored = stored.filter(any -> !lacksTail);
+    fetchedFromMs = fetched.wasInIsr() && !lacksTail ? fetched.readFromMs() : -1;
     currentAsOfMs = fetchedFromMs;
   }
 
@@ -166,6 +168,10 @@ final class StateLogCopy {
   /** When its fetch from an in-sync replica began; -1 if it was not fetched so. */
   long fetchedFromMs() {
     return isIntact() ? fetchedFromMs : -1;
+  }
+
+  boolean lacksTail() {
+    return lacksTail;
   }
 
   /** Empty unless its log dir's checkpoint lists the partition. */

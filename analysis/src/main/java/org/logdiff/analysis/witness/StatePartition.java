@@ -96,7 +96,7 @@ final class StatePartition {
       coverage = log.coverage();
     }
     if (log.endOffset() < endOffset) {
-      coverage = new StateCoverage(false, -1, -1, List.of());
+      coverage = new StateCoverage(false, -1, -1, false, List.of());
       notes.add(
           new NotExamined(
               null,

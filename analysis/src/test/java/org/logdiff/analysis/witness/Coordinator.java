@@ -257,6 +257,7 @@ final class Coordinator {
                 true,
                 left.stream().mapToLong(Written::timestampMs).max().orElse(-1),
                 -1,
+                false,
                 List.of())));
   }
 

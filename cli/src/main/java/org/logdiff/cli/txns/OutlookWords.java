@@ -52,6 +52,9 @@ final class OutlookWords {
         + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
             ? ""
             : " " + Phrases.capital(shortIsrs(outlook)) + ".")
+        + (outlook.mayBeJoined() && outlook.lostOnAll().isEmpty()
+            ? " Its first records may be of an earlier transaction, so the producer's next marker can give them the wrong outcome."
+            : "")
         + (outlook.abortsAtMs() == null
                 || outlook.isCurrent()
                 || outlook.waiting() == Outlook.Waiting.HELPS
@@ -192,13 +195,19 @@ final class OutlookWords {
               + missing(outlook)
               + ". The coordinator's last entry for this producer, of "
               + Times.readable(outlook.eventMs())
-              + ", proves nothing about the data. The transaction may simply be running.";
+              + ", proves nothing about the data."
+              + mayBeRunning(outlook);
       case NO_ENTRY ->
           UNKNOWN
               + "no coordinator's entry for this producer was found, and "
               + missing(outlook)
-              + ". The transaction may simply be running.";
+              + "."
+              + mayBeRunning(outlook);
     };
+  }
+
+  private static String mayBeRunning(Outlook outlook) {
+    return outlook.mayBeJoined() ? "" : " The transaction may simply be running.";
   }
 
   private static String beganEarlier(Outlook outlook) {

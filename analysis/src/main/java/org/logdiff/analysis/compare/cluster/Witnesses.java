@@ -283,6 +283,7 @@ public final class Witnesses {
                   false,
                   OutlookJudge.Recheck.NOT_ASKED,
                   ShortIsr.of(partition, metadata(), given),
+                  LeaderHistory.of(metadata(), partition, List.of()),
                   coordinator().forOneTask(),
                   coordinators,
                   lostOnAll),

@@ -37,6 +37,7 @@ import org.logdiff.analysis.transaction.health.OpenDataNotes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 
 /**
  * A transaction that holds up the consumers of all replicas alike, and does not end by itself or
@@ -112,6 +113,7 @@ public record OpenOnAll(
     }
     if (!outlook.isStuck()
         && outlook.reason() != Outlook.Reason.BEGAN_EARLIER
+        && !outlook.mayBeJoined()
         && !isLong(outlook)
         && !seemsLong(outlook, longest)) {
       if (answer.lacksCompletedMarker()
@@ -157,7 +159,11 @@ public record OpenOnAll(
                         "no replica has a transaction marker after its data",
                         "section 4"),
                     new Step(Confidence.INFERRED, prospect.reason(), "section 6")))
-            .assumptions(List.of("the brokers' clocks differ by less than 45 s"))
+            .assumptions(
+                List.of(
+                    outlook.reason() == Outlook.Reason.BEGAN_EARLIER
+                        ? ClockSkew.ASSUMED
+                        : ClockSkew.WITHIN_MARGIN))
             .effects(effects(outlook.isStuck() ? "is stuck at " : "is held at ", offset))
             .exhibits(answer.exhibits())
             .detail(outlook.detail(false, true).with(Detail.Fact.PASSED_BY_CLEANER, isPassed))

@@ -114,6 +114,7 @@ record NoteWords(Subject subject) {
               .build();
       case KEEP_COMMITTED_TRANSACTION -> new TransactionWords(subject).keepCommitted();
       case RESTORE_ISR -> new TransactionWords(subject).restoreIsr();
+      case DECIDE_BEFORE_COORDINATOR -> new WaitingWords(subject).decideFirst();
       case SAVE_OPEN_RECORDS -> new WaitingWords(subject).save();
       case WAIT_FOR_TRANSACTION -> new WaitingWords(subject).await();
       case COMMIT_LATER_TRANSACTION -> new WaitingWords(subject).commitLater();

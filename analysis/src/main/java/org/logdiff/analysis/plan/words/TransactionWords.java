@@ -23,6 +23,8 @@ import org.logdiff.format.TopicPartition;
 
 /** The words for an abort or a commit by hand, and for the steps that must come before. */
 record TransactionWords(Subject subject) {
+  private static final String MAY_BE_HEALTHY =
+      "If the application's team finds that the first saved records belong to the running transaction, do nothing. A healthy producer can leave the same files, for example if it sets its own timestamps or the brokers' clocks are seconds apart.";
   private static final int ISRS_NAMED = 5;
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
@@ -195,11 +197,14 @@ record TransactionWords(Subject subject) {
 
   Advice askCoordinator() {
     return new AdviceBuilder(
-            "Ask the coordinator about the open transaction in "
+            (subject.has(Provision.START_COORDINATORS)
+                    ? "If a partition of __transaction_state has no leader or is below min.insync.replicas, start its brokers. "
+                    : "")
+                + "Ask the coordinator about the open transaction in "
                 + subject.partitions()
                 + " with logdiff txns, and write no marker until then")
         .say(
-            "The producer may be running a transaction there, and may still commit it. Check that every partition of __transaction_state has a leader. Bring back the brokers of those that have none.",
+            "The producer may be running a transaction there, and may still commit it. Check that every partition of __transaction_state has a leader, and is not below min.insync.replicas. Otherwise bring back its brokers.",
             TOOLS.describe(List.of(TransactionCoordinatorLog.TOPIC)))
         .say(
             "Then ask the running cluster, as a user who may read __transaction_state, and follow the plan that it prints. Or copy that topic again from all brokers, some minutes after the data.",
@@ -210,14 +215,19 @@ record TransactionWords(Subject subject) {
   }
 
   Advice stopProducer() {
+    boolean isSuspected = subject.has(Provision.MAY_BE_ONE_TRANSACTION);
     return new AdviceBuilder(
-            "If the first open records in "
-                + subject.namedPartitions()
-                + " must stay hidden, stop their producer before it commits; do not abort them by hand")
+            (isSuspected
+                    ? "Only if the application's team confirms that the first open records in "
+                        + subject.namedPartitions()
+                        + " were aborted"
+                    : "If the first open records in "
+                        + subject.namedPartitions()
+                        + " must stay hidden")
+                + ", stop their producer before it commits; do not abort them by hand")
         .say(
             "They have not been committed. But their producer now runs a transaction in that partition, and one marker will end all of its open records. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
-        .say(
-            "If the report only suspects an earlier transaction, show the first saved records to the application's team. Records of the running transaction need no step.")
+        .sayIf(isSuspected, MAY_BE_HEALTHY)
         .say(
             "Kill or restart the application; logdiff txns --open names its transactional id. A restart ends the transaction at once, and a kill only at its timeout. The coordinator then aborts both, and the application does the work of its transaction again.")
         .say(
@@ -278,8 +288,9 @@ record TransactionWords(Subject subject) {
         .say(
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If the producer has no open record above the log start offset, either marker releases the consumers.",
             exports())
+        .sayIf(subject.has(Provision.MAY_BE_ONE_TRANSACTION), MAY_BE_HEALTHY)
         .say(
-            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and otherwise kill the producer first.")
+            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and kill the producer first if they were aborted.")
         .say(
             "If it runs none, commit the transaction if the records were committed, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
         .sayIf(

@@ -8,7 +8,9 @@ record WaitingWords(Subject subject) {
     return new AdviceBuilder(
             "Save the open records of "
                 + subject.partitions()
-                + " now, because the abort at the timeout discards them")
+                + (subject.has(Provision.SAVE_BEFORE_NEXT_MARKER)
+                    ? " now, because an abort would discard them even if some were committed"
+                    : " now, because the abort at the timeout discards them"))
         .say(
             "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect repeat a transaction that they had not committed, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
             new TransactionWords(subject).exports())
@@ -17,6 +19,20 @@ record WaitingWords(Subject subject) {
         .sayIf(
             subject.has(Provision.RESTORE_JOB_MEANWHILE),
             "If a running transaction is that of a stopped job that commits on a restore, as Flink does, restore the job from its latest checkpoint before the timeout.")
+        .build();
+  }
+
+  Advice decideFirst() {
+    return new AdviceBuilder(
+            "Before you bring back any broker, ask the application's team about the first open records in "
+                + subject.namedPartitions()
+                + ". If those were aborted, kill their producer; otherwise leave it running")
+        .say(
+            "One marker will end all open records of the producer, and can come as soon as the brokers are back. The COMMIT of a producer that is retrying would expose aborted records. An ABORT would hide committed records, and the coordinator writes one at once if the timeout has passed.")
+        .say(
+            "A killed producer's latest transaction is aborted too. Kafka Streams and Kafka Connect repeat that transaction, but a Flink job commits it on a restore, and so exposes the first records after all.")
+        .say(
+            "If the cluster cannot wait for the answer, go on. Afterwards, have the team check the saved records against those that consumers get, and correct any difference.")
         .build();
   }
 
@@ -44,6 +60,8 @@ record WaitingWords(Subject subject) {
                 + " before the timeout; if it cannot, have the committed records sent again")
         .say(
             "One marker will end both transactions. A COMMIT releases the old records, and an ABORT hides them although they were committed. Do not restart the producer, because that aborts its transaction. Write no marker by hand, because it would decide the later records too.")
+        .say(
+            "The commit needs the coordinator. If a partition of __transaction_state is offline or below min.insync.replicas, bring back its brokers first.")
         .say(
             "Run logdiff again after that marker. If it was an ABORT, the report names the hidden records. Send only those again, because the saved file also has the later transaction, which was never committed.")
         .build();

@@ -40,6 +40,21 @@ public final class BatchAfterAbort {
     return sentMs() < startMs - ClockSkew.ASSUMED_MS;
   }
 
+  /**
+   * Whether the batch precedes the ABORT by far more than any earlier batch precedes the marker
+   * below it.
+   *
+   * @param laterLagMs the same lag of a later batch
+   */
+  boolean isUnusuallyEarly(long laterLagMs) {
+    long usualMs =
+        earlierData()
+            .filter(index -> index > 0 && !batches.get(index - 1).isData())
+            .mapToLong(index -> batches.get(index - 1).lastMs() - batches.get(index).firstMs())
+            .reduce(laterLagMs, Math::max);
+    return abortMs() - sentMs() > ClockSkew.CLOSE_MS + 2 * usualMs;
+  }
+
   long abortMs() {
     return batches.get(first - 1).lastMs();
   }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.transaction.health.MissingState.Why;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -39,6 +40,7 @@ public final class Coordinators {
   private final OptionalInt partitionCount;
   private final GivenConfig config;
   private ClusterMetadataLog metadata;
+  private BrokerCopies brokerCopies;
   private Boolean isClusterStopped;
 
   /** Whether a coordinator still finds an entry, by {@link Invariant#COORDINATOR_PARTITION}. */
@@ -84,7 +86,10 @@ public final class Coordinators {
           || log.presentEntryOf(producerId).filter(Coordinators::isEpochExhausted).isPresent()) {
         continue;
       } else {
-        why = isOffline(number) ? Why.OFFLINE : Why.OLDER;
+        why =
+            isOffline(number)
+                ? Why.OFFLINE
+                : coverage.lacksTail() ? Why.HIGH_WATERMARK_STUCK : Why.OLDER;
       }
       missing.computeIfAbsent(why, any -> new ArrayList<>()).add(number);
     }
@@ -122,6 +127,22 @@ public final class Coordinators {
     return log.presentEntryOf(data.producerId()).stream()
         .flatMap(entry -> log.coverage().get(entry.log().partition()).checkpoints().stream())
         .anyMatch(each -> each.highWatermarks().offset(partition).orElse(-1) > data.lastOffset());
+  }
+
+  /**
+   * Whether the metadata logs of all brokers with a partition of the topic end before an election.
+   */
+  boolean areCopiedBefore(
+      TransactionCoordinatorLog log, CoordinatorEntry entry, PartitionEvent election) {
+    return log.currentAsOfMs(entry.producerId()) < election.timestampMs()
+        && copies().sourcesOf(entry.log()).stream()
+            .mapToLong(
+                each ->
+                    each.logDir()
+                        .nodeId()
+                        .map(node -> copies().metadataEndOf(node).offset())
+                        .orElse(-1L))
+            .allMatch(offset -> 0 <= offset && offset < election.at().offset());
   }
 
   /** No coordinator can add to such an entry, so no later copy would show more. */
@@ -273,9 +294,27 @@ public final class Coordinators {
     return history != null && history.last().leader() < 0;
   }
 
-  /** Whether a partition has no leader, and not merely because the whole cluster is stopped. */
-  boolean isDown(int number) {
-    return isOffline(number) && !partitions().keySet().stream().allMatch(this::isOffline);
+  /**
+   * Whether a partition has no leader, and not merely because the whole cluster is stopped.
+   *
+   * @param history of the transaction's own partition
+   */
+  boolean isDown(int number, LeaderHistory history) {
+    return isOffline(number)
+        && (!partitions().keySet().stream().allMatch(this::isOffline)
+            || history.events().stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.leader() >= 0 && copies().of(last.leader()).mayStillRun())
+                .isPresent());
+  }
+
+  /** Whether a partition that may have a producer's entry takes no writes. */
+  boolean mayBeBlocked(MissingState missing) {
+    return missing.isBlocked()
+        || (missing.partitions().stream()
+                .flatMap(number -> shortIsr(number).stream())
+                .anyMatch(ShortIsr::refusesWrites)
+            && !isClusterStopped());
   }
 
   Optional<ShortIsr> shortIsr(int number) {
@@ -287,7 +326,7 @@ public final class Coordinators {
   /** Whether each coordinator is known to be gone, or to have shut down cleanly. */
   synchronized boolean isClusterStopped() {
     if (isClusterStopped == null) {
-      BrokerCopies copies = new BrokerCopies(view, logDirs, this::metadata);
+      BrokerCopies copies = copies();
       List<Integer> stopped =
           copies.nodeIds().stream().filter(node -> copies.of(node).wasStoppedCleanly()).toList();
       isClusterStopped =
@@ -313,5 +352,12 @@ public final class Coordinators {
       metadata = ClusterMetadataLog.read(view, logDirs, Set.of(TransactionCoordinatorLog.TOPIC));
     }
     return metadata;
+  }
+
+  private synchronized BrokerCopies copies() {
+    if (brokerCopies == null) {
+      brokerCopies = new BrokerCopies(view, logDirs, this::metadata);
+    }
+    return brokerCopies;
   }
 }

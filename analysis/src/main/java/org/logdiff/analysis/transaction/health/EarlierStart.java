@@ -6,7 +6,6 @@ import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.alignment.Match;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * Recognises open data that begins before the transaction whose marker will end it. Its first
@@ -20,7 +19,7 @@ record EarlierStart(
 
   /** Whether anything suggests an earlier start. */
   boolean isSuggested() {
-    return hasEarlierEpoch()
+    return data.hasSeveralEpochs()
         || hasUnseenBeginning()
         || (mayShareEpoch()
             && (seemsToLackMarkerWithin() || isShownByBrokers() || isSuggestedByTimestamps()));
@@ -32,15 +31,10 @@ record EarlierStart(
   boolean isProven() {
     long beforeStartMs = entry.startMs() - OutlookJudge.CLOCKS_APART_MS;
     // The first comparison spares most transactions the alignment.
-    return hasEarlierEpoch()
+    return data.hasSeveralEpochs()
         || (mayShareEpoch()
             && data.first().latestMs() < beforeStartMs
             && data.first().latestMs() < beforeStartMs - owners.coordinatorLeadMs());
-  }
-
-  /** All records of a transaction have one producer epoch. */
-  private boolean hasEarlierEpoch() {
-    return data.firstBatch().map(ProducerBatch::epoch).orElse(data.firstEpoch()) < data.epoch();
   }
 
   /** A coordinator also aborts an older client's transaction with transaction.version=2. */
@@ -56,10 +50,7 @@ record EarlierStart(
    * batch.
    */
   private boolean hasUnseenBeginning() {
-    // If all records are deleted, no marker changes what consumers read.
-    return data.firstBatch().isEmpty()
-        && data.records() > 0
-        && data.has(OpenData.Sign.LEADER_HAS_CHANGED)
+    return data.mayLackDeletedMarker()
         && evidence.log().sequenceOf(data.producerId(), evidence.partition()).stream()
                 .filter(each -> each.kind() != LoggedTransaction.Kind.AFTER_COPY)
                 .limit(2)
@@ -104,7 +95,11 @@ record EarlierStart(
   private boolean isSuggestedByTimestamps() {
     return BatchAfterAbort.among(data.batches(), data.firstOffset())
         .filter(batch -> batch.isOlderThan(latestStartMs()))
-        .filter(batch -> batch.isOlderThan(startMs() - 2 * batch.usualLagMs(owners::startMsOf)))
+        .filter(
+            batch ->
+                batch.isOlderThan(
+                    startMs()
+                        - 2 * Math.max(data.lastBatchLagMs(), batch.usualLagMs(owners::startMsOf))))
         .filter(
             batch ->
                 batch.sentMs() < previousDecidedMs().orElse(batch.abortMs() - ClockSkew.CLOSE_MS)
@@ -153,11 +148,15 @@ record EarlierStart(
   }
 
   /**
-   * How far the coordinator's clock can be ahead. A measurement holds only for the same two
-   * brokers.
+   * How far the coordinator's clock is taken to be ahead. A measurement holds only for the same two
+   * brokers. Without one, equal clocks are assumed where a batch can have come late.
    */
   private long mostLeadMs() {
-    long unmeasuredMs = OutlookJudge.CLOCKS_APART_MS + owners.coordinatorLeadMs();
+    long widestMs = OutlookJudge.CLOCKS_APART_MS + owners.coordinatorLeadMs();
+    long unmeasuredMs =
+        data.followsAbortOfSameEpoch()
+            ? ClockSkew.ASSUMED_MS + owners.coordinatorLeadMs()
+            : widestMs;
     int leaderEpoch =
         data.batches().isEmpty() ? -1 : data.batches().get(data.batches().size() - 1).leaderEpoch();
     boolean isWithinData = data.first().latestMs() <= data.last().brokerBeforeMs();
@@ -169,7 +168,7 @@ record EarlierStart(
                     && (isWithinData || !data.has(OpenData.Sign.MARKER_MAY_BE_LOST))
                     && each.marker().coordinatorEpoch() == entry.leaderEpoch())
         .map(each -> each.skew().drifted(latestStartMs() - each.marker().lastMs()))
-        .map(skew -> Math.min(unmeasuredMs, ClockSkew.ASSUMED_MS + Math.max(0, -skew.leastMs())))
+        .map(skew -> Math.min(widestMs, ClockSkew.ASSUMED_MS + Math.max(0, -skew.leastMs())))
         .orElse(unmeasuredMs);
   }
 }

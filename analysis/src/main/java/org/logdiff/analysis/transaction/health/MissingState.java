@@ -18,8 +18,14 @@ public record MissingState(Why why, List<Integer> partitions) {
     /** No log dir has them, or no broker has served them. */
     ABSENT,
     UNREADABLE,
+    /** The brokers have entries above the high watermark, and do not serve those. */
+    HIGH_WATERMARK_STUCK,
     /** Nothing shows that the copies were taken after the data was written. */
     OLDER,
+    /**
+     * The copies are older than an outage of the data's partition, which can have cost a marker.
+     */
+    BEFORE_OUTAGE,
     /** Nothing shows the number of partitions, so this one and higher ones may exist. */
     UNCOUNTED
   }
@@ -38,6 +44,11 @@ public record MissingState(Why why, List<Integer> partitions) {
             + topic;
   }
 
+  /** Whether their coordinators can write nothing. */
+  boolean isBlocked() {
+    return why == Why.OFFLINE || why == Why.HIGH_WATERMARK_STUCK;
+  }
+
   /** A clause that says what is wrong. */
   public String inWords() {
     boolean isOne = partitions.size() == 1;
@@ -47,6 +58,10 @@ public record MissingState(Why why, List<Integer> partitions) {
           case ABSENT -> isOne ? " was not read" : " were not read";
           case UNREADABLE -> isOne ? " is partly unreadable" : " are partly unreadable";
           case OLDER -> " may have been copied before the data was written";
+          case BEFORE_OUTAGE ->
+              " seems to have been copied before the end of an outage of this partition";
+          case HIGH_WATERMARK_STUCK ->
+              " could be fetched only up to a stuck high watermark, as happens below min.insync.replicas";
           case UNCOUNTED ->
               " may exist, because only the metadata log or the running cluster shows the number of partitions";
         };

@@ -185,6 +185,39 @@ public record OpenData(
     return hasSeveralLeaders() || hasGapWithin() || firstBatch().isEmpty();
   }
 
+  /** All records of a transaction have one producer epoch. */
+  boolean hasSeveralEpochs() {
+    return firstBatch().map(ProducerBatch::epoch).orElse(firstEpoch) < epoch;
+  }
+
+  boolean hasSeveralBatches() {
+    return firstBatch()
+        .filter(first -> first.isOneBatch() && first.lastOffset() >= lastOffset)
+        .isEmpty();
+  }
+
+  /** How much older its last batch is than a marker within it; 0 without such a marker. */
+  long lastBatchLagMs() {
+    return last.brokerBeforeMs() > first.brokerBeforeMs()
+        ? Math.max(0, last.brokerBeforeMs() - last.timestampMs())
+        : 0;
+  }
+
+  /** Whether its deleted first batches may have been open at a change of leader. */
+  boolean mayLackDeletedMarker() {
+    // If all records are deleted, no marker changes what consumers read.
+    return firstBatch().isEmpty() && records > 0 && has(Sign.LEADER_HAS_CHANGED);
+  }
+
+  /**
+   * A producer commits only when all batches are written, but can abort while one is on its way.
+   */
+  boolean followsAbortOfSameEpoch() {
+    return markerBefore != null
+        && markerBefore.epoch() == firstEpoch
+        && !Boolean.TRUE.equals(markerBefore.isCommit());
+  }
+
   public boolean has(Sign sign) {
     return signs.contains(sign);
   }

@@ -40,20 +40,19 @@ public final class OpenDataNotes {
                     each.producerId() == data.producerId()
                         && each.isOpen()
                         && each.question(partition).isPresent());
-    // Several producer epochs show it even if the coordinator's log is missing or cannot decide.
-    boolean isJoined =
-        outlook.isJoined()
-            || (data.firstEpoch() < data.epoch()
-                && outlook.waiting() != Outlook.Waiting.DOES_NOT_HELP);
-    if (!isJoined || !outlook.lostOnAll().isEmpty() || isAsked) {
+    if (!(outlook.isJoined() || outlook.mayBeJoined())
+        || !outlook.lostOnAll().isEmpty()
+        || isAsked) {
       return Optional.empty();
     }
     return Optional.of(
         new NotExamined(
             null,
-            "whether the records of producer %d from offset %d get the right outcome"
+            "the outcome of producer %d's records from offset %d"
                 .formatted(data.producerId(), data.firstOffset()),
-            "they seem to begin before the coordinator's current transaction, whose marker will decide them too",
+            outlook.isJoined() || outlook.abortsAtMs() != null
+                ? "the records seem to begin before the coordinator's current transaction, whose marker will decide them too"
+                : "the first records may be of an earlier transaction, and the producer's next marker decides them all. An answer needs the producer's current entry in __transaction_state",
             true));
   }
 

@@ -30,6 +30,8 @@ import org.logdiff.analysis.transaction.leaderless.Testimony;
  * @param completedMs for data that waits for the ISR, when the coordinator completed an earlier
  *     transaction to which the data can belong; otherwise null
  * @param isYoung whether it was only seconds old when the replica was copied, and shows no fault
+ * @param mayBeJoined whether the first records may be of an earlier transaction, although the
+ *     reason is another one
  */
 public record Outlook(
     OpenData data,
@@ -49,6 +51,7 @@ public record Outlook(
     List<LostOnAll> lostOnAll,
     Long completedMs,
     boolean isYoung,
+    boolean mayBeJoined,
     Testimony testimony) {
 
   /** The worst first. */
@@ -179,8 +182,11 @@ public record Outlook(
    * lost marker.
    */
   public boolean hasLaterData() {
-    return !lostOnAll.isEmpty()
-        && lostOnAll.get(lostOnAll.size() - 1).offsets().last() < data.lastOffset();
+    return hasDataAfter(lostOnAll, data);
+  }
+
+  static boolean hasDataAfter(List<LostOnAll> lost, OpenData data) {
+    return !lost.isEmpty() && lost.get(lost.size() - 1).offsets().last() < data.lastOffset();
   }
 
   public Outlook endedBy(boolean isCommit) {
@@ -208,6 +214,14 @@ public record Outlook(
     return with(other, isCommitted, false);
   }
 
+  private boolean mayCoordinatorBeDown() {
+    return missing.stream()
+        .anyMatch(
+            each ->
+                each.isBlocked()
+                    || (each.why() == MissingState.Why.ABSENT && data.has(OpenData.Sign.FETCHED)));
+  }
+
   private Outlook with(Reason other, Boolean outcome, boolean abandoned) {
     return new Outlook(
         data,
@@ -227,6 +241,7 @@ public record Outlook(
         other == reason ? lostOnAll : List.of(),
         other == reason ? completedMs : null,
         isYoung && other == reason,
+        mayBeJoined && other == reason,
         outcome == null ? testimony : Testimony.NONE);
   }
 
@@ -244,6 +259,8 @@ public record Outlook(
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
             .with(Fact.BEGINS_BELOW_LOG_START, data.has(OpenData.Sign.BEGINS_BELOW_LOG_START))
             .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
+            .with(Fact.COORDINATOR_MAY_BE_DOWN, mayCoordinatorBeDown())
+            .with(Fact.MAY_BEGIN_EARLIER, mayBeJoined || reason == Reason.BEGAN_EARLIER)
             .with(Fact.METADATA_MAY_DECIDE, testimony.needsMetadata())
             .withTimeout(timeout().orElse(null))
             .withShortIsrs(shortIsrs);

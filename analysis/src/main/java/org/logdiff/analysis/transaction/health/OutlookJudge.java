@@ -12,6 +12,7 @@ import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.Testimony;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -83,6 +84,9 @@ public final class OutlookJudge {
   private final OpenDataOwners owners;
   private final List<MissingState> missing;
 
+  /** Whether the entry's transaction may have ended in an outage since the log was copied. */
+  private final boolean isEntryOutdated;
+
   /** The parts of the data that a change of leader may have left without their markers. */
   private final List<LostOnAll> suspected;
 
@@ -106,6 +110,7 @@ public final class OutlookJudge {
       boolean isInUse,
       Recheck recheck,
       Optional<ShortIsr> shortIsr,
+      LeaderHistory history,
       TransactionCoordinatorLog log,
       Coordinators coordinators,
       List<LostOnAll> lostOnAll) {}
@@ -121,7 +126,8 @@ public final class OutlookJudge {
     this.evidence = evidence;
     this.data = data;
     log = evidence.log();
-    missing = evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
+    List<MissingState> forData =
+        evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
     suspected =
         evidence.lostOnAll().stream()
             .filter(
@@ -131,7 +137,7 @@ public final class OutlookJudge {
                         && evidence.recheck() != Recheck.ENDED)
             .map(
                 each ->
-                    missing.isEmpty() && each.ifLogIsNewer() != null ? each.ifLogIsNewer() : each)
+                    forData.isEmpty() && each.ifLogIsNewer() != null ? each.ifLogIsNewer() : each)
             .toList();
 
     entry = log.presentEntryOf(data.producerId()).orElse(null);
@@ -141,7 +147,25 @@ public final class OutlookJudge {
             log,
             evidence.partition(),
             data,
-            missing.isEmpty() || Coordinators.isCheckpointedWith(log, evidence.partition(), data));
+            forData.isEmpty() || Coordinators.isCheckpointedWith(log, evidence.partition(), data));
+    boolean isBeforeOutage = listsPartition() && isLogOlderThanOutage();
+    missing =
+        isBeforeOutage && forData.isEmpty()
+            ? List.of(
+                new MissingState(MissingState.Why.BEFORE_OUTAGE, List.of(entry.log().partition())))
+            : forData;
+    isEntryOutdated =
+        isBeforeOutage
+            || (!missing.isEmpty()
+                && suspected.stream()
+                    .anyMatch(each -> each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON));
+  }
+
+  private boolean isLogOlderThanOutage() {
+    return data.firstBatch()
+        .flatMap(first -> evidence.history().endOfLastOutageAfter(first.leaderEpoch()))
+        .filter(election -> evidence.coordinators().areCopiedBefore(log, entry, election))
+        .isPresent();
   }
 
   /** By the replica and the coordinator's log. */
@@ -162,7 +186,7 @@ public final class OutlookJudge {
       return outlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, end, lost);
     }
     if (reason.waiting() == Outlook.Waiting.HELPS) {
-      if (mayHaveJoinedAfterOutage() || (entry != null && earlierStart().isSuggested())) { // aa
+      if (seemsToBeginEarlier()) { // aa
         return outlook(Reason.BEGAN_EARLIER, end, List.of());
       }
       if (listsPartition()
@@ -180,6 +204,38 @@ public final class OutlookJudge {
                             || each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON
                             || each.doubt() == LostOnAll.Doubt.MAY_HAVE_JOINED_NEXT);
     return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
+  }
+
+  private boolean seemsToBeginEarlier() {
+    return mayHaveJoinedAfterOutage() || (entry != null && earlierStart().isSuggested());
+  }
+
+  /** Row aa's doubt, for the rows in which the coordinator cannot act or its log cannot decide. */
+  private boolean mayBeJoined(Reason reason, List<LostOnAll> lost) {
+    return switch (reason) {
+      case BELOW_MIN_ISR,
+          MIN_ISR_UNKNOWN,
+          COORDINATOR_LATE,
+          COORDINATOR_OFFLINE,
+          COORDINATOR_CHANGED,
+          NO_TIMEOUT ->
+          seemsToBeginEarlier();
+      case TOO_OLD, NO_ENTRY, ENTRY_OLDER ->
+          isEntryOutdated
+              || new UnattributedData(
+                      data,
+                      evidence.age(),
+                      evidence.history(),
+                      suspected,
+                      mayCoordinatorBeBlocked())
+                  .mayBeJoined();
+      case LATE_DATA, MARKER_LOST_ON_ALL_REPLICAS ->
+          !missing.isEmpty()
+              && !listsPartition()
+              && (data.hasSeveralEpochs() || Outlook.hasDataAfter(lost, data));
+      case ENDED_AFTER_COPY, UNREADABLE, OUTDATED_SNAPSHOT -> data.hasSeveralEpochs();
+      default -> false;
+    };
   }
 
   /** This also holds if the later marker has come since the replica was read. */
@@ -306,7 +362,7 @@ public final class OutlookJudge {
       return isSurelyNewerThan(end.get().markerMs()) ? Reason.FINISHED : mayBeBehind();
     }
 
-    if (isRunning() || isEnding()) {
+    if ((isRunning() || isEnding()) && !isEntryOutdated) {
       return whileCoordinatorHasIt();
     }
     if (missing.isEmpty() && !mayStillWriteMarker()) {
@@ -347,7 +403,7 @@ public final class OutlookJudge {
     if (isRunning() && !data.has(Sign.COMPACTED_AFTER) && beganOutsideAnyTransaction()) { // a, l
       return outsideAnyTransaction();
     }
-    if (evidence.coordinators().isDown(entry.log().partition())) { // r
+    if (evidence.coordinators().isDown(entry.log().partition(), evidence.history())) { // r
       return Reason.COORDINATOR_OFFLINE;
     }
     if (shortIsrs().stream().anyMatch(ShortIsr::refusesWrites)) { // x
@@ -607,6 +663,7 @@ public final class OutlookJudge {
             && entry.timeoutAtMs() != Long.MAX_VALUE
             && evidence.recheck() != Recheck.ENDED
             && !STRANDED.contains(reason)
+            && !(isEntryOutdated && (reason == Reason.ENTRY_OLDER || reason == Reason.TOO_OLD))
             && (isRunning() || entry.producerEpoch() > data.epoch());
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();
@@ -615,6 +672,7 @@ public final class OutlookJudge {
             && owners.isMarkerLikelyDue()
             && reason != Reason.ENTRY_OLDER;
     Boolean outcome = lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost);
+    boolean mayBeJoined = mayBeJoined(reason, lost);
     return new Outlook(
         data,
         reason,
@@ -640,12 +698,17 @@ public final class OutlookJudge {
         shortIsrs(reason),
         lost,
         reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null,
-        isYoung(reason),
+        !mayBeJoined && isYoung(reason),
+        mayBeJoined,
         outcome == null ? testimony() : Testimony.NONE);
   }
 
   private boolean mayHaveLostMarker() {
     return data.mayLackMarkerWithin() || data.has(Sign.COMPACTED_AFTER) || !suspected.isEmpty();
+  }
+
+  private boolean mayCoordinatorBeBlocked() {
+    return missing.stream().anyMatch(evidence.coordinators()::mayBeBlocked);
   }
 
   private boolean isYoung(Reason reason) {
@@ -656,7 +719,7 @@ public final class OutlookJudge {
         && data.records() > 0
         && data.stableOffset() == data.firstOffset()
         && !data.has(Sign.COMPACTED_AFTER)
-        && missing.stream().noneMatch(each -> each.why() == MissingState.Why.OFFLINE)
+        && missing.stream().noneMatch(MissingState::isBlocked)
         && YoungTransactions.include(
             data,
             evidence.age(),

@@ -258,6 +258,14 @@ public record LeaderHistory(
         data.leaderEpoch(), data.isAtLogEnd() ? Integer.MAX_VALUE : data.laterLeaderEpoch());
   }
 
+  /** The last election after a leader epoch that ended an outage which can have cost a marker. */
+  public Optional<PartitionEvent> endOfLastOutageAfter(int leaderEpoch) {
+    return outagesBetween(leaderEpoch, Integer.MAX_VALUE).stream()
+        .filter(each -> each.election() != null && (maySkipMarkers || each.isUnclean()))
+        .map(Outage::election)
+        .reduce((earlier, later) -> later);
+  }
+
   private List<Outage> outagesBetween(int fromEpoch, int toEpoch) {
     return outagesIn(events, fromEpoch, toEpoch);
   }

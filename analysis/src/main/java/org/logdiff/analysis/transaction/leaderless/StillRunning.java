@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -21,15 +22,25 @@ final class StillRunning implements OtherCause {
           ? Verdict.RULED_OUT
           : Verdict.EXPLAINS;
     }
-    if (!suspect.data().isOpen() || suspect.endsEpoch() || suspect.interrupted().isAtLogEnd()) {
+    if (!suspect.data().isOpen() || suspect.endsEpoch()) {
       return Verdict.RULED_OUT;
     }
-    // Without the entries, open data on both sides of an outage can be one transaction or two.
+    if (maySpanTwoTransactions(suspect)) {
+      return Verdict.leaves(Doubt.MAY_HAVE_GONE_ON);
+    }
+    return suspect.interrupted().isAtLogEnd() ? Verdict.RULED_OUT : Verdict.EXPLAINS;
+  }
+
+  /** Without the entries, open data on both sides of an outage can be one transaction or two. */
+  private static boolean maySpanTwoTransactions(UnmarkedData suspect) {
+    LeaderHistory history = suspect.history();
     return !suspect.data().showsProtocol2()
-            && suspect.history().maySkipMarkers()
-            && !suspect.interrupted().hasGapAfter()
-        ? Verdict.leaves(Doubt.MAY_HAVE_GONE_ON)
-        : Verdict.EXPLAINS;
+        && (history.maySkipMarkers()
+            || suspect.outagesAfterAnyStretch().stream().anyMatch(LeaderHistory.Outage::isUnclean))
+        && Stream.concat(
+                Stream.of(suspect.interrupted()),
+                suspect.stretches().stream().filter(history::mayLoseMarkerAfter))
+            .anyMatch(each -> !each.isAtLogEnd() && !each.hasGapAfter());
   }
 
   /** An older client keeps its epoch, so only its next marker shows where one transaction ended. */

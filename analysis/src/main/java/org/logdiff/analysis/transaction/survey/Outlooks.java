@@ -142,6 +142,7 @@ public final class Outlooks {
       ReplicaSource source,
       ReplicaFacts facts,
       Optional<ShortIsr> shortIsr,
+      LeaderHistory history,
       List<LostOnAll> lostOnAll,
       OpenData data,
       boolean asksAlways) {
@@ -154,6 +155,7 @@ public final class Outlooks {
                 isInUse,
                 recheck(source, data),
                 shortIsr,
+                history,
                 coordinator,
                 coordinators,
                 lostOnAll),
@@ -300,7 +302,7 @@ public final class Outlooks {
           new NotExamined(
               null,
               MissingState.inWords(List.copyOf(unserved)),
-              "not fetched from the cluster, and needed to judge an open transaction",
+              "not fetched from the cluster, or only in part, and needed to judge an open transaction",
               true));
     }
     return notes;

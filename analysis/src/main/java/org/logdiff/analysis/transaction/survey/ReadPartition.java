@@ -142,7 +142,7 @@ record ReadPartition(
       }
 
       Outlooks.Judged judged =
-          outlooks.of(replica.source(), replica.facts(), shortIsr, lost, data, false);
+          outlooks.of(replica.source(), replica.facts(), shortIsr, history, lost, data, false);
       CompletedTransactions.of(
               replica.source(),
               replica.facts().logEndOffset(),

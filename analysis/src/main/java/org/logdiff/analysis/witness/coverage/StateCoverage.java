@@ -11,10 +11,15 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
  * @param asOfMs up to when all records are known, by the last record or by the time of a fetch; -1
  *     if that is unknown
  * @param fetchedFromMs when the latest fetch of an in-sync replica began; -1 without one
+ * @param lacksTail whether every copy is a fetch that ended at a high watermark below the log end
  * @param checkpoints those of the brokers' high watermark checkpoints that the copies reach
  */
 public record StateCoverage(
-    boolean isIntact, long asOfMs, long fetchedFromMs, List<Checkpoint> checkpoints) {
+    boolean isIntact,
+    long asOfMs,
+    long fetchedFromMs,
+    boolean lacksTail,
+    List<Checkpoint> checkpoints) {
   public StateCoverage {
     checkpoints = List.copyOf(checkpoints);
   }

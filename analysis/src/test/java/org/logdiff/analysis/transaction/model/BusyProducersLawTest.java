@@ -36,12 +36,12 @@ class BusyProducersLawTest {
   @TempDir Path work;
 
   /**
-   * A skipped COMMIT before the data of a later producer epoch, and a coordinator's clock that is
-   * minutes ahead: in copies, and with an election between the fetches. In the last history, only
-   * the producer epochs show that records are joined.
+   * Joined records of an offline coordinator, a skipped COMMIT before the data of a later producer
+   * epoch, and a coordinator's clock that is minutes ahead: in copies, and with an election between
+   * the fetches. In the last history, only the producer epochs show that records are joined.
    */
   @ParameterizedTest
-  @ValueSource(ints = {339, 356, 599, 818})
+  @ValueSource(ints = {194, 339, 356, 599, 818})
   void recordsOfATransactionAreNeitherAbortedNorCalledLateData(int seed) throws IOException {
     TransactionLife life = TransactionLife.ofBusyProducers(seed, work);
     assertTrue(Collections.disjoint(life.wrongs(), AT_ANY_SKEW), life.story());

@@ -546,10 +546,6 @@ final class ModelCluster {
     return currentIn(log, producerId).isPresent();
   }
 
-  boolean hasCoordinator(long producerId) {
-    return ids.stream().anyMatch(id -> id.producerId == producerId && id.log.isOnline());
-  }
-
   /** The transaction whose marker is the next one of a producer in a partition. */
   Optional<Transaction> currentIn(ModelLog log, long producerId) {
     return ids.stream()

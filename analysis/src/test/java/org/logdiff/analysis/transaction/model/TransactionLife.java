@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.model;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -333,9 +335,35 @@ public final class TransactionLife {
             .plan());
     if (directories.size() > 1) {
       others.add(planOfComparison(directories, seen));
+      joined = Set.of();
+      if (cluster.skipped.stream()
+          .anyMatch(
+              first ->
+                  seen.values().stream().anyMatch(each -> isOpenAndJoined(first, each.view())))) {
+        others.add(planOfComparison(withoutCoordinators(directories), seen));
+      }
     }
     others.forEach(plan -> advised.addAll(judge(plan, seen)));
     return advised;
+  }
+
+  /** A partition's own log must be enough for the doubt after a skipped marker. */
+  private List<List<Path>> withoutCoordinators(List<List<Path>> directories) throws IOException {
+    List<List<Path>> reduced = new ArrayList<>();
+    for (List<Path> broker : directories) {
+      Path from = broker.get(0);
+      Path to =
+          Files.createDirectories(work.resolve("without-coordinators")).resolve(from.getFileName());
+      try (Stream<Path> all = Files.walk(from)) {
+        for (Path each : all.map(from::relativize).toList()) {
+          if (!each.toString().startsWith("__transaction_state")) {
+            Files.copy(from.resolve(each), to.resolve(each));
+          }
+        }
+      }
+      reduced.add(List.of(to));
+    }
+    return reduced;
   }
 
   private Seen seen(ModelLog log, View view) {
@@ -467,7 +495,7 @@ public final class TransactionLife {
       count(
           Count.WRONG_CONSISTENT_WITH_JOINED,
           partition.verdict() == Verdict.CONSISTENT
-              && joined.stream()
+              && Stream.concat(joined.stream(), cluster.skipped.stream())
                   .anyMatch(
                       first -> views.stream().allMatch(view -> isOpenAndJoined(first, view))));
     }
@@ -486,9 +514,18 @@ public final class TransactionLife {
    * their outcome does not matter.
    */
   private boolean isOpenAndJoined(Batch first, View view) {
-    return joined.contains(first)
-        && isOpen(first, view)
-        && (first.transaction() == null ? List.of(first) : view.open().get(first.producerId()))
+    if (!isOpen(first, view)) {
+      return false;
+    }
+    List<Batch> open = view.open().get(first.producerId());
+    boolean hasLaterData =
+        cluster.skipped.contains(first)
+            && open.stream()
+                .anyMatch(
+                    each ->
+                        each.transaction() != null && each.transaction() != first.transaction());
+    return (hasLaterData || joined.contains(first))
+        && (first.transaction() == null ? List.of(first) : open)
             .stream().anyMatch(each -> each.offset() >= view.startOffset());
   }
 
@@ -625,7 +662,9 @@ public final class TransactionLife {
         Count.WRONG_WAITING_FOR_JOINED,
         isJoined && (waiting == Waiting.HELPS || outlook.isYoung()));
     count(Count.OF_ONE_TRANSACTION, !isLate && !isSkipped);
-    count(Count.OF_ONE_TRANSACTION_TAKEN_FOR_JOINED, !isLate && !isSkipped && outlook.isJoined());
+    count(
+        Count.OF_ONE_TRANSACTION_TAKEN_FOR_JOINED,
+        !isLate && !isSkipped && (outlook.isJoined() || outlook.mayBeJoined()));
     count(Count.LATE_DATA_TAKEN_FOR_RUNNING, isLate && waiting == Waiting.HELPS);
     count(
         Count.WRONG_WAITING_DOES_NOT_HELP,

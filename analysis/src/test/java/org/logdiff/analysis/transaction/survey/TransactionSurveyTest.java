@@ -38,6 +38,8 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -54,11 +56,14 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.health.AbortCause;
 import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.MissingState;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.survey.WrittenBroker.Isr;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.WrittenMetadata;
+import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionStatus;
 
@@ -296,7 +301,9 @@ class TransactionSurveyTest {
           PlanWords.of(last).instructions().toString().contains("--bootstrap-controller"));
     }
     WrittenBroker survivor = begun(0).outage().data(0, 31);
-    assertOutlook(Reason.RUNNING, WAIT, survivor);
+    assertOutlook(
+        Reason.ENTRY_OLDER, List.of(Note.SAVE_OPEN_RECORDS, Note.ASK_COORDINATOR), survivor);
+    assertOutlook(Reason.RUNNING, WAIT, survivor.goesOn(32).coordinatorGoesOn(80));
     assertEquals(List.of(), timeoutsIn(check(survivor)));
   }
 
@@ -426,6 +433,170 @@ class TransactionSurveyTest {
             each.getKey());
       }
     }
+  }
+
+  @Test
+  void withoutAMeasurementEqualClocksAreAssumedOnlyAfterAnAbort() throws IOException {
+    for (boolean isCommit : List.of(false, true)) {
+      WrittenBroker broker =
+          new WrittenBroker()
+              .compactedEntries(3)
+              .data(0, LONG_AGO)
+              .marker(PRODUCER, 0, 12, isCommit)
+              .data(0, LONG_AGO)
+              .goesOn(14)
+              .entry(ONGOING, 0, 17)
+              .data(0, LONG_AGO);
+      assertEquals(
+          isCommit ? Reason.RUNNING : Reason.BEGAN_EARLIER,
+          survey(broker).blocked().get(0).worst().reason());
+      assertEquals(isCommit ? Verdict.CONSISTENT : Verdict.UNDETERMINED, compare(broker).verdict());
+    }
+  }
+
+  @Test
+  void withoutTheCoordinatorsLogRecordsThatMayBeJoinedAreSaved() throws IOException {
+    Map<String, WrittenBroker> bySign =
+        Map.of(
+            "an outage", new WrittenBroker().data(0, 10).outage().data(0, 20),
+            "two producer epochs", new WrittenBroker().data(0, 10).data(1, 20),
+            "longer than any transaction",
+                new WrittenBroker().data(0, 10).goesOn(11).goesOn(HOUR).data(0, HOUR),
+            "stamped before the abort", abortedWithoutEntries(0).data(0, 11.5).data(0, 15));
+    for (Map.Entry<String, WrittenBroker> each : bySign.entrySet()) {
+      ComparisonReport comparison = compare(each.getValue());
+      assertEquals(Verdict.UNDETERMINED, comparison.verdict(), each.getKey());
+      for (Plan plan :
+          List.of(
+              Comparison.resultOf(comparison).plan(),
+              OpenTransactionResults.of(EvidenceView.shared(), survey(each.getValue())).plan())) {
+        assertEquals(
+            List.of(Note.SAVE_OPEN_RECORDS, Note.ASK_COORDINATOR),
+            steps(plan).stream().filter(step -> step != FileAction.REBUILD_INDEXES).toList(),
+            each.getKey());
+      }
+    }
+  }
+
+  @Test
+  void withoutTheCoordinatorsLogAnOrdinaryTransactionRaisesNoDoubt() throws IOException {
+    Map<String, WrittenBroker> byCause =
+        Map.of(
+            "a rolling restart",
+            new WrittenBroker().data(0, 10).newLeader().data(0, 70),
+            "two elections in an idle partition",
+            new WrittenBroker().data(0, 10).newLeader().newLeader(),
+            "sent after the abort",
+            abortedWithoutEntries(0).data(0, 13).data(0, 70),
+            "its input always lags",
+            new WrittenBroker()
+                .data(0, 1)
+                .marker(PRODUCER, 0, 8, true)
+                .data(0, 3)
+                .marker(PRODUCER, 0, 12, false)
+                .data(0, 7)
+                .data(0, 10),
+            "its last batch lags too",
+            abortedWithoutEntries(0).data(0, 11.5).goesOn(20).data(0, 19.5),
+            "event timestamps",
+            abortedWithoutEntries(0).data(0, LONG_AGO).goesOn(14).goesOn(70).data(0, LONG_AGO),
+            "transaction.version=2",
+            abortedWithoutEntries(1).data(1, 11.5).data(1, 60));
+    for (Map.Entry<String, WrittenBroker> each : byCause.entrySet()) {
+      assertEquals(Verdict.CONSISTENT, compare(each.getValue()).verdict(), each.getKey());
+    }
+  }
+
+  private static WrittenBroker abortedWithoutEntries(int markerEpoch) {
+    return new WrittenBroker().data(0, 11).marker(PRODUCER, markerEpoch, 12, false);
+  }
+
+  @Test
+  void anOngoingEntryFromBeforeAnOutageIsNoReasonToWait() throws IOException {
+    WrittenBroker copiedLater = new WrittenBroker().data(0, 11).goesOn(12).outage(62, 65);
+    WrittenBroker coordinator = begun(0).goesOn(12).coordinatorGoesOn(60).withMetadataLog();
+    Outlook outlook = survey(copiedLater, coordinator).blocked().get(0).worst();
+    assertEquals(Reason.ENTRY_OLDER, outlook.reason());
+    assertEquals(MissingState.Why.BEFORE_OUTAGE, outlook.missing().get(0).why());
+    assertTrue(outlook.mayBeJoined());
+    assertEquals(
+        Reason.RUNNING,
+        survey(copiedLater, coordinator.outage(62, 65)).blocked().get(0).worst().reason());
+  }
+
+  @Test
+  void aProducerThatHasGoneOnAfterALostMarkerIsNotStopped() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .data(0, 1)
+            .marker(PRODUCER, 1, 2, true)
+            .data(1, 11)
+            .outage()
+            .data(2, 31);
+    assertOutlook(
+        Reason.MARKER_LOST_ON_ALL_REPLICAS,
+        List.of(Note.SAVE_OPEN_RECORDS, Note.ASK_COORDINATOR, Note.FIND_OUTCOME),
+        broker,
+        broker);
+    assertFalse(steps(Comparison.resultOf(compare(broker)).plan()).contains(Note.HOLD_PRODUCER));
+  }
+
+  @Test
+  void aBlockedCoordinatorMakesEventTimestampsAfterAnAbortCount() throws IOException {
+    for (int isrSize : List.of(0, 1, 3)) {
+      WrittenBroker broker =
+          abortedWithoutEntries(0)
+              .data(0, LONG_AGO)
+              .goesOn(14)
+              .data(0, LONG_AGO)
+              .isr("__transaction_state", new Isr(isrSize, 2))
+              .metadataEnds(15)
+              .running();
+      Outlook outlook = survey(broker).blocked().get(0).worst();
+      assertEquals(isrSize < 2, outlook.mayBeJoined(), "ISR of " + isrSize);
+      assertEquals(isrSize >= 2, outlook.isYoung(), "ISR of " + isrSize);
+    }
+  }
+
+  @Test
+  void aFetchThatStopsAtAStuckHighWatermarkDoesNotDateTheEntries() throws IOException {
+    for (long logEndOffset : List.of(3L, 4L)) {
+      List<Path> logDirs = write(ended(true)).get(0);
+      Files.write(
+          logDirs.get(0).resolve("__transaction_state-0").resolve(FetchedReplica.FILE_NAME),
+          new FetchedReplica(
+                  FetchManifest.VERSION,
+                  ms(HOUR),
+                  ms(HOUR),
+                  0,
+                  0,
+                  3,
+                  3,
+                  logEndOffset,
+                  0,
+                  true,
+                  true,
+                  List.of(),
+                  null,
+                  null,
+                  logEndOffset)
+              .toJson());
+      StateCoverage coverage = TransactionCoordinatorLog.readAll(logDirs, 1).coverage().get(0);
+      assertEquals(logEndOffset == 3 ? ms(HOUR) : -1, coverage.fetchedFromMs());
+      assertEquals(logEndOffset > 3, coverage.lacksTail());
+      assertEquals(logEndOffset == 3, coverage.asOfMs() == ms(HOUR));
+    }
+  }
+
+  @Test
+  void aLateCoordinatorDoesNotHideJoinedRecords() throws IOException {
+    WrittenBroker broker =
+        ended(false).data(0, 11.5).entry(ONGOING, 0, 14).data(0, 14).coordinatorGoesOn(600);
+    assertOutlook(
+        Reason.COORDINATOR_LATE,
+        List.of(Note.SAVE_OPEN_RECORDS, Note.DECIDE_BEFORE_COORDINATOR, Note.CHECK_COORDINATOR),
+        broker);
+    assertEquals(Verdict.UNDETERMINED, compare(broker).verdict());
   }
 
   @Test

@@ -504,6 +504,7 @@ public final class PlanScript {
                 && !List.of(
                         Note.CHECK_LATER_MARKER,
                         Note.HOLD_PRODUCER,
+                        Note.DECIDE_BEFORE_COORDINATOR,
                         Note.CONFIRM_LOG_STARTS,
                         Note.SAVE_OPEN_RECORDS,
                         Note.SAVE_WRONG_OUTCOMES)

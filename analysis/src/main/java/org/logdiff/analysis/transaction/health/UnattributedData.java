@@ -1,0 +1,84 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.util.List;
+import org.logdiff.analysis.transaction.InheritedLosses;
+import org.logdiff.analysis.transaction.ProducerProtocol;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
+
+/**
+ * Open data whose transaction is unknown, because the coordinator's log is missing or too old.
+ * {@link EarlierStart} is the counterpart for a known transaction.
+ *
+ * @param suspected the parts of the data that a change of leader may have left without markers
+ */
+record UnattributedData(
+    OpenData data,
+    ReplicaAge age,
+    LeaderHistory history,
+    List<LostOnAll> suspected,
+    boolean mayCoordinatorBeBlocked) {
+
+  /** Whether the partition's own log suggests that a later transaction will decide the records. */
+  boolean mayBeJoined() {
+    return data.hasSeveralEpochs()
+        || (data.records() > 0
+            && !ProducerProtocol.isProtocol2In(data.batches(), data.epoch())
+            && (data.hasGapWithin()
+                || (data.mayLackDeletedMarker() && mayHaveHadOutage())
+                || wasOpenInOutage()
+                || mayHaveComeLate()));
+  }
+
+  /** Two clean elections leave an idle partition with the same leader epochs as an outage does. */
+  private boolean wasOpenInOutage() {
+    return suspected.stream()
+            .anyMatch(
+                each ->
+                    data.hasSeveralLeaders()
+                        ? each.doubt() != Doubt.NO_SIGN_OF_LOSS
+                        : each.doubt() == Doubt.MAY_BE_LATE_DATA)
+        && (data.hasSeveralLeaders()
+            || mayCoordinatorBeBlocked
+            || data.has(OpenData.Sign.FETCHED)
+            || data.firstBatch()
+                .flatMap(first -> history.endOfLastOutageAfter(first.leaderEpoch()))
+                .isPresent());
+  }
+
+  /** A time without a leader and the election after it take one leader epoch each. */
+  private boolean mayHaveHadOutage() {
+    int leaderEpoch =
+        data.batches().stream().mapToInt(ProducerBatch::leaderEpoch).reduce(0, Math::max);
+    return history.endOfLastOutageAfter(0).isPresent()
+        || (leaderEpoch > 1 && history.mayLoseMarkers(0, leaderEpoch));
+  }
+
+  private boolean mayHaveComeLate() {
+    return data.hasSeveralBatches()
+        && (openMs() > InheritedLosses.LONGEST_TRANSACTION_MS
+            || (data.followsAbortOfSameEpoch() && !isStampedAfterAbort() && isUnusual()));
+  }
+
+  /** An old timestamp alone is what any healthy job with event timestamps leaves. */
+  private boolean isUnusual() {
+    long spanMs = data.last().timestampMs() - data.first().timestampMs();
+    return mayCoordinatorBeBlocked
+        || (spanMs > ClockSkew.ASSUMED_MS
+            && BatchAfterAbort.among(data.batches(), data.firstOffset())
+                .filter(batch -> batch.isUnusuallyEarly(data.lastBatchLagMs()))
+                .isPresent());
+  }
+
+  private long openMs() {
+    return age.asOfMs() - Math.min(age.asOfMs(), data.first().latestMs());
+  }
+
+  private boolean isStampedAfterAbort() {
+    return data.first().isPlausible()
+        && data.first().timestampMs() >= data.markerBefore().timestampMs() - ClockSkew.CLOSE_MS;
+  }
+}
