@@ -54,6 +54,11 @@ final class HistoryCheck {
 
   /** False alarms and missed losses; empty if the report says just what is true. */
   static List<String> problems(Aftermath aftermath, ComparisonReport report) {
+    return problems(aftermath, report, false);
+  }
+
+  /** With the metadata log, clean elections must not be taken for a {@link PossibleOutage}. */
+  static List<String> problems(Aftermath aftermath, ComparisonReport report, boolean hasMetadata) {
     List<String> problems = new ArrayList<>(report.failures());
     if (report.partitions().size() != 1) {
       return problems;
@@ -102,9 +107,12 @@ final class HistoryCheck {
             && aftermath.replicas().stream()
                 .flatMap(replica -> replica.records().stream())
                 .anyMatch(record -> record.key() == null);
+    boolean isOutageOpen =
+        !hasMetadata
+            && PossibleOutage.isOnlyDoubt(aftermath, report.partitions().get(0).notExamined());
     if (aftermath.truth().isHealthy()
         && report.verdict() != Verdict.CONSISTENT
-        && !(isPolicyOpen && report.verdict() == Verdict.UNDETERMINED)) {
+        && !((isPolicyOpen || isOutageOpen) && report.verdict() == Verdict.UNDETERMINED)) {
       problems.add(
           "healthy, but " + report.verdict() + ": " + report.partitions().get(0).notExamined());
     }

@@ -203,7 +203,7 @@ enum HistoryProperty {
       return harm.problems(report).stream().map(problem -> problem + mishap).toList();
     }
     counts.merge(aftermath.truth().isHealthy() ? "healthy" : "with losses", 1, Integer::sum);
-    return HistoryCheck.problems(aftermath, report);
+    return HistoryCheck.problems(aftermath, report, hasClusterMetadata());
   }
 
   private Aftermath replay(History history) {

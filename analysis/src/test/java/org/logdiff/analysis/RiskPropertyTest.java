@@ -87,8 +87,13 @@ class RiskPropertyTest {
           boolean isPolicyOpen =
               report.partitions().get(0).notExamined().stream()
                   .anyMatch(note -> note.what().startsWith("lacks records without a key"));
+          boolean isOutageOpen =
+              PossibleOutage.isOnlyDoubt(
+                  history.replay(), report.partitions().get(0).notExamined());
           assertEquals(
-              isPolicyOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK,
+              isPolicyOpen || isOutageOpen
+                  ? PartitionRisk.Answer.UNDETERMINED
+                  : PartitionRisk.Answer.NOT_AT_RISK,
               report.answer(),
               history::text);
           check(history);
