@@ -57,6 +57,7 @@ public final class ClusterFetch implements AutoCloseable {
   private final Map<FetchManifest.Settings, FetchManifest.Settings> distinctSettings =
       new HashMap<>();
   private final Map<String, String> goneTopics = new ConcurrentSkipListMap<>();
+  private final Set<Integer> offlineStatePartitions = new ConcurrentSkipListSet<>();
   private ClusterListing listing;
   private Map<String, Integer> features;
   private OffsetWindow window = OffsetWindow.ALL;
@@ -470,7 +471,19 @@ public final class ClusterFetch implements AutoCloseable {
           topic,
           "it was deleted and created again while it was read, so the earlier topic's records are missing");
     }
+    result.ifPresent(each -> noteLeader(partition.name(), each.described().leader()));
     return result.filter(each -> !each.isForbidden());
+  }
+
+  private void noteLeader(TopicPartition partition, int leader) {
+    if (!partition.topic().equals(CoordinatorTopics.TRANSACTION_STATE)) {
+      return;
+    }
+    if (leader < 0) {
+      offlineStatePartitions.add(partition.partition());
+    } else {
+      offlineStatePartitions.remove(partition.partition());
+    }
   }
 
   private void noteGone(String topic, String why) {
@@ -716,7 +729,8 @@ public final class ClusterFetch implements AutoCloseable {
               hasMoreParts ? List.of() : topicsToHide(),
               FetchManifest.operatorOf(listing.addresses().getOrDefault(node, "")),
               hasMoreParts ? List.of() : omissions.markedNotes(),
-              brokers.rack(node).orElse(null)));
+              brokers.rack(node).orElse(null),
+              List.copyOf(offlineStatePartitions)));
     }
   }
 

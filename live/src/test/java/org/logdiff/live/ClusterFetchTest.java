@@ -434,6 +434,21 @@ class ClusterFetchTest {
         .check(live);
   }
 
+  /** The sample's transaction was open at several elections, which may have been an outage. */
+  @Test
+  void anOfflineCoordinatorIsNamedWithoutTheMetadataLog() throws IOException {
+    List<List<Path>> logDirs =
+        Samples.named("hanging-on-all").brokers().stream().map(List::of).toList();
+    brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
+    brokers.replicas.keySet().removeIf(partition -> partition.topic().startsWith("__"));
+    brokers.add(new TopicPartition("__transaction_state", 0), 4, new ModelReplica());
+    brokers.addresses.remove(4);
+    ComparisonReport report = firstRead(new PartitionSelection(List.of("foo-0"), List.of()));
+    assertEquals(Verdict.UNDETERMINED, report.verdict());
+    String findings = report.partitions().get(0).findings().toString();
+    assertTrue(findings.contains("__transaction_state-0 is offline"), findings);
+  }
+
   /** A running broker has truncated its diverged tail, so those samples cannot be served. */
   static Stream<Sample> samples() {
     return Samples.all().stream()

@@ -30,6 +30,8 @@ import org.logdiff.format.privacy.Shown;
  * @param operator {@link #STRIMZI} if the broker's address shows that; else null
  * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of those releases
  * @param rack the broker's rack, or "" if it has none; null if unknown
+ * @param offlineStatePartitions those of {@code __transaction_state} that had no leader when they
+ *     were asked for
  */
 public record FetchManifest(
     int version,
@@ -43,7 +45,8 @@ public record FetchManifest(
     List<String> topicsInNotes,
     String operator,
     List<Note> markedNotes,
-    String rack) {
+    String rack,
+    List<Integer> offlineStatePartitions) {
   public static final String STRIMZI = "strimzi";
   public static final String FILE_NAME = "logdiff-broker.json";
   public static final int VERSION = 1;
@@ -54,6 +57,8 @@ public record FetchManifest(
     partitions = sorted(partitions);
     notes = List.copyOf(notes);
     topicsInNotes = List.copyOf(topicsInNotes);
+    offlineStatePartitions =
+        offlineStatePartitions == null ? List.of() : List.copyOf(offlineStatePartitions);
   }
 
   /** Of a broker that shows no operator. */
@@ -79,7 +84,8 @@ public record FetchManifest(
         topicsInNotes,
         null,
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** The notes for a report. Any word of a note without marks may be a name. */

@@ -42,6 +42,7 @@ public final class Coordinators {
   private ClusterMetadataLog metadata;
   private BrokerCopies brokerCopies;
   private Boolean isClusterStopped;
+  private List<Integer> offlineAtFetch;
 
   /** Whether a coordinator still finds an entry, by {@link Invariant#COORDINATOR_PARTITION}. */
   enum Ownership {
@@ -291,7 +292,19 @@ public final class Coordinators {
 
   private boolean isOffline(int number) {
     PartitionHistory history = partitions().get(number);
-    return history != null && history.last().leader() < 0;
+    return (history != null && history.last().leader() < 0) || wasOfflineAtFetch(number);
+  }
+
+  private synchronized boolean wasOfflineAtFetch(int number) {
+    if (offlineAtFetch == null) {
+      offlineAtFetch =
+          copies()
+              .fetchManifests()
+              .flatMap(each -> each.offlineStatePartitions().stream())
+              .distinct()
+              .toList();
+    }
+    return offlineAtFetch.contains(number);
   }
 
   /**
@@ -301,7 +314,8 @@ public final class Coordinators {
    */
   boolean isDown(int number, LeaderHistory history) {
     return isOffline(number)
-        && (!partitions().keySet().stream().allMatch(this::isOffline)
+        && (wasOfflineAtFetch(number)
+            || !partitions().keySet().stream().allMatch(this::isOffline)
             || history.events().stream()
                 .reduce((earlier, later) -> later)
                 .filter(last -> last.leader() >= 0 && copies().of(last.leader()).mayStillRun())

@@ -13,7 +13,7 @@ public record MissingState(Why why, List<Integer> partitions) {
 
   /** What is wrong with them. */
   public enum Why {
-    /** The metadata log says that they have no leader. */
+    /** The metadata log or the running cluster says that they have no leader. */
     OFFLINE,
     /** No log dir has them, or no broker has served them. */
     ABSENT,

@@ -43,7 +43,6 @@ record UnattributedData(
                         : each.doubt() == Doubt.MAY_BE_LATE_DATA)
         && (data.hasSeveralLeaders()
             || mayCoordinatorBeBlocked
-            || data.has(OpenData.Sign.FETCHED)
             || data.firstBatch()
                 .flatMap(first -> history.endOfLastOutageAfter(first.leaderEpoch()))
                 .isPresent());
@@ -59,7 +58,7 @@ record UnattributedData(
 
   private boolean mayHaveComeLate() {
     return data.hasSeveralBatches()
-        && (openMs() > InheritedLosses.LONGEST_TRANSACTION_MS
+        && (isFirstBatchTooOld()
             || (data.followsAbortOfSameEpoch() && !isStampedAfterAbort() && isUnusual()));
   }
 
@@ -73,8 +72,11 @@ record UnattributedData(
                 .isPresent());
   }
 
-  private long openMs() {
-    return age.asOfMs() - Math.min(age.asOfMs(), data.first().latestMs());
+  /** If the last batch is just as old, the age only suggests that one transaction hangs. */
+  private boolean isFirstBatchTooOld() {
+    long firstMs = data.first().latestMs();
+    return firstMs < age.asOfMs() - InheritedLosses.LONGEST_TRANSACTION_MS
+        && firstMs < data.last().latestMs() - ClockSkew.ASSUMED_MS;
   }
 
   private boolean isStampedAfterAbort() {

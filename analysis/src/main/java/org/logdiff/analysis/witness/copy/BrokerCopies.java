@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.BrokerCopy.Reason;
@@ -268,15 +269,20 @@ public final class BrokerCopies {
    */
   private boolean isReportedDown(int nodeId, long sinceMs) {
     List<FetchManifest.Partition> assigned =
-        logDirs.values().stream()
-            .flatMap(List::stream)
-            .filter(listing -> FetchManifest.isIn(view, listing.path()))
-            .flatMap(listing -> filesOf(listing).fetched().stream())
+        fetchManifests()
             .flatMap(manifest -> manifest.partitions().values().stream())
             .filter(each -> each.describedAtMs() > sinceMs && each.replicas().contains(nodeId))
             .toList();
     return !assigned.isEmpty()
         && assigned.stream().noneMatch(each -> each.leader() >= 0 && each.isr().contains(nodeId));
+  }
+
+  /** Of those brokers that were fetched from a running cluster. */
+  public Stream<FetchManifest> fetchManifests() {
+    return logDirs.values().stream()
+        .flatMap(List::stream)
+        .filter(listing -> FetchManifest.isIn(view, listing.path()))
+        .flatMap(listing -> filesOf(listing).fetched().stream());
   }
 
   private LogDir filesOf(LogDirectory listing) {
