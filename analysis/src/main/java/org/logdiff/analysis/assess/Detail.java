@@ -317,6 +317,11 @@ public record Detail(
     return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, timeout, others);
   }
 
+  /** Whether the coordinator can neither commit nor abort until some brokers are back. */
+  public boolean waitsForCoordinator() {
+    return timeout != null && !shortIsrs.isEmpty();
+  }
+
   public Detail withTimeout(Timeout other) {
     return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, other, further);
   }

@@ -457,6 +457,9 @@ final class FindingActions {
     if (!detail.has(Fact.IS_NOT_AWAITED)) {
       types.addAll(toEnd(detail));
     }
+    if (detail.waitsForCoordinator()) {
+      types.add(Note.RESTORE_ISR);
+    }
     return types.stream().distinct().toList();
   }
 

@@ -65,6 +65,10 @@ public final class OutlookJudge {
           Reason.COORDINATOR_LATE,
           Reason.COORDINATOR_OFFLINE);
 
+  /** The data has no marker of its own to wait for, and gets that of any later transaction. */
+  private static final Set<Reason> JOINED =
+      EnumSet.of(Reason.MARKER_LOST_ON_ALL_REPLICAS, Reason.LATE_DATA, Reason.NOT_RUNNING);
+
   /** Any copy of a healthy, busy cluster has these. */
   private static final Set<Reason> USUAL =
       EnumSet.of(
@@ -447,6 +451,18 @@ public final class OutlookJudge {
         .toList();
   }
 
+  /** The coordinator's partition, if that keeps the producer's current transaction from ending. */
+  private List<ShortIsr> blockedCoordinator() {
+    int number = entry.log().partition();
+    return evidence.coordinators().shortIsr(number).stream()
+        .filter(ShortIsr::refusesWrites)
+        .filter(
+            isr ->
+                shortIsrs().contains(isr)
+                    || evidence.coordinators().isDown(number, evidence.history()))
+        .toList();
+  }
+
   private Coordinators.Ownership ownership() {
     return isRunning()
         ? evidence.coordinators().ownership(log, entry)
@@ -695,7 +711,7 @@ public final class OutlookJudge {
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
             : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing,
         isEnding() && COORDINATED.contains(reason),
-        shortIsrs(reason),
+        hasDeadline && JOINED.contains(reason) ? blockedCoordinator() : shortIsrs(reason),
         lost,
         reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null,
         !mayBeJoined && isYoung(reason),

@@ -486,6 +486,8 @@ class TransactionSurveyTest {
             new WrittenBroker().data(0, 10).newLeader().data(0, 70),
             "two elections in an idle partition",
             new WrittenBroker().data(0, 10).newLeader().newLeader(),
+            "all batches are equally old",
+            new WrittenBroker().data(0, 10).data(0, 11).goesOn(12).goesOn(HOUR),
             "sent after the abort",
             abortedWithoutEntries(0).data(0, 13).data(0, 70),
             "its input always lags",
@@ -539,6 +541,31 @@ class TransactionSurveyTest {
         broker,
         broker);
     assertFalse(steps(Comparison.resultOf(compare(broker)).plan()).contains(Note.HOLD_PRODUCER));
+  }
+
+  @Test
+  void aBlockedCoordinatorIsBroughtBackBeforeTheLaterTransactionCommits() throws IOException {
+    for (int isrSize : List.of(0, 1, 3)) {
+      WrittenBroker broker =
+          begun(2)
+              .outage(12, 20)
+              .decided(true, 1, 15)
+              .entry(ONGOING, 1, 30)
+              .data(1, 31)
+              .isr("__transaction_state", new Isr(isrSize, 2))
+              .metadataEnds(32)
+              .running();
+      List<ActionType> expected =
+          new ArrayList<>(
+              List.of(
+                  Note.SAVE_OPEN_RECORDS,
+                  Note.KEEP_COMMITTED_TRANSACTION,
+                  Note.COMMIT_LATER_TRANSACTION));
+      if (isrSize < 2) {
+        expected.add(2, Note.RESTORE_ISR);
+      }
+      assertOutlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, expected, broker, broker, broker);
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Timeout;
 import org.logdiff.analysis.transaction.health.Outlook;
 
@@ -25,7 +26,7 @@ public final class Timeouts {
             .filter(each -> !each.isYoung())
             .flatMap(each -> each.timeout().stream())
             .toList(),
-        open.stream().anyMatch(each -> each.detail(false, true).mayBeExposedByNextCommit()));
+        open.stream().map(each -> each.detail(false, true)).toList());
   }
 
   /** Each replica, and each lost marker, can have a finding about the same open records. */
@@ -41,11 +42,10 @@ public final class Timeouts {
       }
     }
     return sentence(
-        byProducer.values(),
-        findings.stream().anyMatch(each -> each.finding().detail().mayBeExposedByNextCommit()));
+        byProducer.values(), findings.stream().map(each -> each.finding().detail()).toList());
   }
 
-  private static String sentence(Collection<Timeout> timeouts, boolean canExpose) {
+  private static String sentence(Collection<Timeout> timeouts, List<Detail> details) {
     if (timeouts.isEmpty()) {
       return "";
     }
@@ -59,6 +59,12 @@ public final class Timeouts {
                 .formatted(first, records)
             : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
                 .formatted(transactions, first, records);
-    return abort + (canExpose ? " A commit exposes the older ones even if they were aborted." : "");
+    return abort
+        + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
+            ? " A commit exposes the older ones even if they were aborted."
+            : "")
+        + (details.stream().anyMatch(Detail::waitsForCoordinator)
+            ? " A coordinator can neither commit nor abort until its brokers are back."
+            : "");
   }
 }
