@@ -57,7 +57,7 @@ public final class ClusterFetch implements AutoCloseable {
   private final Map<FetchManifest.Settings, FetchManifest.Settings> distinctSettings =
       new HashMap<>();
   private final Map<String, String> goneTopics = new ConcurrentSkipListMap<>();
-  private final Set<Integer> offlineStatePartitions = new ConcurrentSkipListSet<>();
+  private final CoordinatorIsrs coordinatorIsrs;
   private ClusterListing listing;
   private Map<String, Integer> features;
   private OffsetWindow window = OffsetWindow.ALL;
@@ -85,6 +85,7 @@ public final class ClusterFetch implements AutoCloseable {
     this.scratch = scratch;
     this.progress = progress;
     evidence = new EvidenceDirectory(directory);
+    coordinatorIsrs = new CoordinatorIsrs(brokers);
     omissions = new Omissions(!plan.selection().takesAll());
     copies = new ReplicaCopies(brokers, evidence, scratch, plan.pace(), progress);
   }
@@ -471,19 +472,10 @@ public final class ClusterFetch implements AutoCloseable {
           topic,
           "it was deleted and created again while it was read, so the earlier topic's records are missing");
     }
-    result.ifPresent(each -> noteLeader(partition.name(), each.described().leader()));
+    if (topic.equals(CoordinatorTopics.TRANSACTION_STATE)) {
+      result.ifPresent(each -> coordinatorIsrs.add(partition.name().partition(), each.described()));
+    }
     return result.filter(each -> !each.isForbidden());
-  }
-
-  private void noteLeader(TopicPartition partition, int leader) {
-    if (!partition.topic().equals(CoordinatorTopics.TRANSACTION_STATE)) {
-      return;
-    }
-    if (leader < 0) {
-      offlineStatePartitions.add(partition.partition());
-    } else {
-      offlineStatePartitions.remove(partition.partition());
-    }
   }
 
   private void noteGone(String topic, String why) {
@@ -730,7 +722,7 @@ public final class ClusterFetch implements AutoCloseable {
               FetchManifest.operatorOf(listing.addresses().getOrDefault(node, "")),
               hasMoreParts ? List.of() : omissions.markedNotes(),
               brokers.rack(node).orElse(null),
-              List.copyOf(offlineStatePartitions)));
+              coordinatorIsrs.all()));
     }
   }
 

@@ -6,6 +6,7 @@ import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
@@ -33,15 +34,29 @@ public record ShortIsr(
       TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
     Placement placement = Placement.of(partition, metadata, given);
     List<Integer> isr = placement.isOffline() ? List.of() : placement.isr();
-    List<Integer> awaited =
-        placement.replicas().stream().filter(node -> !isr.contains(node)).sorted().toList();
-    if (awaited.isEmpty()) {
-      return Optional.empty();
-    }
-    Integer minIsr = minIsrOf(partition, placement, metadata, given);
+    return isr.containsAll(placement.replicas())
+        ? Optional.empty()
+        : of(
+            placement.replicas(),
+            isr,
+            minIsrOf(partition, placement, metadata, given),
+            placement.asOfMs());
+  }
+
+  /** The same by the description of a running cluster. */
+  public static Optional<ShortIsr> of(FetchManifest.StateIsr described) {
+    Integer minIsr =
+        described.minIsr() == null
+            ? null
+            : Integer.valueOf(Math.min(described.minIsr(), described.replicas().size()));
+    return of(described.replicas(), described.isr(), minIsr, described.describedAtMs());
+  }
+
+  private static Optional<ShortIsr> of(
+      List<Integer> replicas, List<Integer> isr, Integer minIsr, Long asOfMs) {
+    List<Integer> awaited = replicas.stream().filter(node -> !isr.contains(node)).sorted().toList();
     return isTooSmall(isr.size(), minIsr)
-        ? Optional.of(
-            new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr, placement.asOfMs()))
+        ? Optional.of(new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr, asOfMs))
         : Optional.empty();
   }
 

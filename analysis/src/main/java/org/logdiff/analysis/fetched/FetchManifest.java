@@ -30,8 +30,8 @@ import org.logdiff.format.privacy.Shown;
  * @param operator {@link #STRIMZI} if the broker's address shows that; else null
  * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of those releases
  * @param rack the broker's rack, or "" if it has none; null if unknown
- * @param offlineStatePartitions those of {@code __transaction_state} that had no leader when they
- *     were asked for
+ * @param stateIsrs of the partitions of {@code __transaction_state} that were offline or
+ *     under-replicated
  */
 public record FetchManifest(
     int version,
@@ -46,7 +46,7 @@ public record FetchManifest(
     String operator,
     List<Note> markedNotes,
     String rack,
-    List<Integer> offlineStatePartitions) {
+    List<StateIsr> stateIsrs) {
   public static final String STRIMZI = "strimzi";
   public static final String FILE_NAME = "logdiff-broker.json";
   public static final int VERSION = 1;
@@ -57,8 +57,7 @@ public record FetchManifest(
     partitions = sorted(partitions);
     notes = List.copyOf(notes);
     topicsInNotes = List.copyOf(topicsInNotes);
-    offlineStatePartitions =
-        offlineStatePartitions == null ? List.of() : List.copyOf(offlineStatePartitions);
+    stateIsrs = stateIsrs == null ? List.of() : List.copyOf(stateIsrs);
   }
 
   /** Of a broker that shows no operator. */
@@ -167,6 +166,24 @@ public record FetchManifest(
                           same.getKey(),
                           "was not read; run logdiff without --redact for the reason"))
           .collect(Collectors.joining("; "));
+    }
+  }
+
+  /**
+   * The ISR of a partition of {@code __transaction_state}.
+   *
+   * @param isr empty if the partition has no leader
+   * @param minIsr the leader's min.insync.replicas; null if that could not be read
+   */
+  public record StateIsr(
+      int partition,
+      long describedAtMs,
+      List<Integer> replicas,
+      List<Integer> isr,
+      Integer minIsr) {
+    public StateIsr {
+      replicas = List.copyOf(replicas);
+      isr = List.copyOf(isr);
     }
   }
 

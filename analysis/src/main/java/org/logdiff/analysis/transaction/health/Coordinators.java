@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.health;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.transaction.health.MissingState.Why;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.BrokerEvent;
@@ -42,7 +44,7 @@ public final class Coordinators {
   private ClusterMetadataLog metadata;
   private BrokerCopies brokerCopies;
   private Boolean isClusterStopped;
-  private List<Integer> offlineAtFetch;
+  private List<FetchManifest.StateIsr> fetchedIsrs;
 
   /** Whether a coordinator still finds an entry, by {@link Invariant#COORDINATOR_PARTITION}. */
   enum Ownership {
@@ -295,16 +297,18 @@ public final class Coordinators {
     return (history != null && history.last().leader() < 0) || wasOfflineAtFetch(number);
   }
 
-  private synchronized boolean wasOfflineAtFetch(int number) {
-    if (offlineAtFetch == null) {
-      offlineAtFetch =
-          copies()
-              .fetchManifests()
-              .flatMap(each -> each.offlineStatePartitions().stream())
-              .distinct()
-              .toList();
+  private boolean wasOfflineAtFetch(int number) {
+    return fetchedIsr(number).filter(each -> each.isr().isEmpty()).isPresent();
+  }
+
+  private synchronized Optional<FetchManifest.StateIsr> fetchedIsr(int number) {
+    if (fetchedIsrs == null) {
+      fetchedIsrs =
+          copies().fetchManifests().flatMap(each -> each.stateIsrs().stream()).distinct().toList();
     }
-    return offlineAtFetch.contains(number);
+    return fetchedIsrs.stream()
+        .filter(each -> each.partition() == number)
+        .max(Comparator.comparingLong(FetchManifest.StateIsr::describedAtMs));
   }
 
   /**
@@ -334,6 +338,7 @@ public final class Coordinators {
   Optional<ShortIsr> shortIsr(int number) {
     return ShortIsr.of(
             new TopicPartition(TransactionCoordinatorLog.TOPIC, number), metadata(), config)
+        .or(() -> fetchedIsr(number).flatMap(ShortIsr::of))
         .map(isr -> isr.ofCoordinator(number));
   }
 
