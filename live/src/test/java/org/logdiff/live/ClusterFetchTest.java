@@ -41,6 +41,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.rescue.Export;
@@ -434,19 +435,53 @@ class ClusterFetchTest {
         .check(live);
   }
 
-  /** The sample's transaction was open at several elections, which may have been an outage. */
+  /** In each sample, a transaction was open at elections that may have been an outage. */
+  @ParameterizedTest
+  @ValueSource(strings = {"hanging-on-all", "skipped-markers"})
+  void anOfflineCoordinatorIsNamedWithoutTheMetadataLog(String name) throws IOException {
+    List<List<Path>> logDirs = Samples.named(name).brokers().stream().map(List::of).toList();
+    brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
+    brokers.replicas.keySet().removeIf(partition -> partition.topic().startsWith("__"));
+    List<String> partitions = brokers.replicas.keySet().stream().map(String::valueOf).toList();
+    brokers.add(new TopicPartition("__transaction_state", 0), 9, new ModelReplica());
+    brokers.addresses.remove(9);
+    List<PartitionReport> blocked =
+        firstRead(new PartitionSelection(partitions, List.of())).partitions().stream()
+            .filter(
+                each ->
+                    each.replicas().stream()
+                        .allMatch(replica -> replica.lastStableOffset() < replica.logEndOffset()))
+            .toList();
+    assertTrue(blocked.toString().contains("__transaction_state-0 is offline"));
+    assertEquals(
+        List.of(),
+        blocked.stream()
+            .filter(each -> each.verdict() == Verdict.CONSISTENT)
+            .map(PartitionReport::partition)
+            .toList());
+  }
+
   @Test
-  void anOfflineCoordinatorIsNamedWithoutTheMetadataLog() throws IOException {
+  void aCoordinatorBelowMinIsrIsNamedWithoutTheMetadataLog() throws IOException {
     List<List<Path>> logDirs =
         Samples.named("hanging-on-all").brokers().stream().map(List::of).toList();
     brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
-    brokers.replicas.keySet().removeIf(partition -> partition.topic().startsWith("__"));
-    brokers.add(new TopicPartition("__transaction_state", 0), 4, new ModelReplica());
+    String topic = "__transaction_state";
+    for (TopicPartition partition : brokers.replicas.keySet()) {
+      if (partition.topic().equals(topic)) {
+        brokers.add(partition, 4, new ModelReplica());
+      }
+    }
     brokers.addresses.remove(4);
-    ComparisonReport report = firstRead(new PartitionSelection(List.of("foo-0"), List.of()));
-    assertEquals(Verdict.UNDETERMINED, report.verdict());
-    String findings = report.partitions().get(0).findings().toString();
-    assertTrue(findings.contains("__transaction_state-0 is offline"), findings);
+    brokers.settings.put(
+        topic, new FetchManifest.Settings(Map.of("min.insync.replicas", "4"), Map.of()));
+    String findings =
+        firstRead(new PartitionSelection(List.of("foo-0"), List.of()))
+            .partitions()
+            .get(0)
+            .findings()
+            .toString();
+    assertTrue(findings.contains("Bring broker 4 back into the ISR of " + topic), findings);
   }
 
   /** A running broker has truncated its diverged tail, so those samples cannot be served. */

@@ -268,7 +268,7 @@ public final class Witnesses {
   }
 
   /** Judges the transactions that are open on a partition's replicas, as {@code txns} does. */
-  public OutlookSource outlooksOf(TopicPartition partition) {
+  public OutlookSource outlooksOf(TopicPartition partition, List<ReplicaSource> sources) {
     return (holders, lastMarkerMs, data, lostOnAll) -> {
       long inSyncMs =
           holders.stream()
@@ -283,7 +283,7 @@ public final class Witnesses {
                   false,
                   OutlookJudge.Recheck.NOT_ASKED,
                   ShortIsr.of(partition, metadata(), given),
-                  LeaderHistory.of(metadata(), partition, List.of()),
+                  LeaderHistory.of(metadata(), partition, sources),
                   coordinator().forOneTask(),
                   coordinators,
                   lostOnAll),

@@ -444,7 +444,13 @@ public record OpenOnAll(
           ENTRY_OLDER,
           NO_ENTRY ->
           new Prospect(
-              "read_committed consumers wait, and it is not known whether it will end", undecided);
+              "read_committed consumers wait, and it is not known whether it will end"
+                  + outlook.missing().stream()
+                      .filter(MissingState::isBlocked)
+                      .findFirst()
+                      .map(each -> ": " + each.inWords())
+                      .orElse(""),
+              undecided);
     };
   }
 

@@ -357,7 +357,9 @@ public final class PartitionJob {
   private OutlookSource.Answer outlookOf(
       List<Replica> holders, long lastMarkerMs, OpenData data, List<LostOnAll> lostOnAll) {
     OutlookSource.Answer answer =
-        work.witnesses().outlooksOf(partition).of(holders, lastMarkerMs, data, lostOnAll);
+        work.witnesses()
+            .outlooksOf(partition, holders.stream().map(this::sourceOf).toList())
+            .of(holders, lastMarkerMs, data, lostOnAll);
     for (Replica holder : holders) {
       ReplicaSource source = sourceOf(holder);
       CompletedTransactions.of(

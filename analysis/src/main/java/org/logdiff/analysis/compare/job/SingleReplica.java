@@ -126,7 +126,7 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
             .map(
                 data ->
                     witnesses
-                        .outlooksOf(partition)
+                        .outlooksOf(partition, List.of(source))
                         .of(one, facts.age().lastWriteMs(), data, losses)
                         .outlook())
             .toList();

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
@@ -45,7 +46,8 @@ public record MissingState(Why why, List<Integer> partitions) {
   }
 
   /** Whether their coordinators can write nothing. */
-  boolean isBlocked() {
+  @JsonIgnore
+  public boolean isBlocked() {
     return why == Why.OFFLINE || why == Why.HIGH_WATERMARK_STUCK;
   }
 

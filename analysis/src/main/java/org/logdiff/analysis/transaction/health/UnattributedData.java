@@ -25,12 +25,28 @@ record UnattributedData(
   /** Whether the partition's own log suggests that a later transaction will decide the records. */
   boolean mayBeJoined() {
     return data.hasSeveralEpochs()
+        || (data.records() > 0 && endsBeforeOutage())
         || (data.records() > 0
             && !ProducerProtocol.isProtocol2In(data.batches(), data.epoch())
             && (data.hasGapWithin()
                 || (data.mayLackDeletedMarker() && mayHaveHadOutage())
                 || wasOpenInOutage()
                 || mayHaveComeLate()));
+  }
+
+  /** With any client, the next transaction may have begun without a batch in this partition. */
+  private boolean endsBeforeOutage() {
+    int leaderEpoch = lastLeaderEpoch();
+    return !suspected.isEmpty()
+        && (history.endOfLastOutageAfter(leaderEpoch).isPresent()
+            || (mayCoordinatorBeBlocked
+                && history.maySkipMarkers()
+                && history.presentEpoch() > leaderEpoch + 1
+                && history.mayLoseMarkers(leaderEpoch, history.presentEpoch())));
+  }
+
+  private int lastLeaderEpoch() {
+    return data.batches().stream().mapToInt(ProducerBatch::leaderEpoch).reduce(0, Math::max);
   }
 
   /** Two clean elections leave an idle partition with the same leader epochs as an outage does. */
@@ -41,17 +57,12 @@ record UnattributedData(
                     data.hasSeveralLeaders()
                         ? each.doubt() != Doubt.NO_SIGN_OF_LOSS
                         : each.doubt() == Doubt.MAY_BE_LATE_DATA)
-        && (data.hasSeveralLeaders()
-            || mayCoordinatorBeBlocked
-            || data.firstBatch()
-                .flatMap(first -> history.endOfLastOutageAfter(first.leaderEpoch()))
-                .isPresent());
+        && (data.hasSeveralLeaders() || mayCoordinatorBeBlocked);
   }
 
   /** A time without a leader and the election after it take one leader epoch each. */
   private boolean mayHaveHadOutage() {
-    int leaderEpoch =
-        data.batches().stream().mapToInt(ProducerBatch::leaderEpoch).reduce(0, Math::max);
+    int leaderEpoch = lastLeaderEpoch();
     return history.endOfLastOutageAfter(0).isPresent()
         || (leaderEpoch > 1 && history.mayLoseMarkers(0, leaderEpoch));
   }
