@@ -451,7 +451,8 @@ final class FindingActions {
       // To stop a producer that runs a later transaction would abort the older records too.
       types.add(detail.has(Fact.MAY_BEGIN_EARLIER) ? Note.ASK_COORDINATOR : Note.HOLD_PRODUCER);
     }
-    if (detail.has(Fact.MAY_BEGIN_EARLIER) && endsWhenCoordinatorIsBack(detail)) {
+    if ((detail.has(Fact.MAY_BEGIN_EARLIER) && endsWhenCoordinatorIsBack(detail))
+        || (detail.has(Fact.MAY_BE_COMMITTED) && detail.waitsForCoordinator())) {
       types.add(Note.DECIDE_BEFORE_COORDINATOR);
     }
     if (!detail.has(Fact.IS_NOT_AWAITED)) {

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.plan.words;
 
 import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Words;
 
 /** The words for open records that a coordinator will end, with an ABORT if the time runs out. */
 record WaitingWords(Subject subject) {
@@ -26,9 +28,15 @@ record WaitingWords(Subject subject) {
     return new AdviceBuilder(
             "Before you bring back any broker, ask the application's team about the first open records in "
                 + subject.namedPartitions()
-                + ". If those were aborted, kill their producer; otherwise leave it running")
+                + ". If those were aborted, kill their producer; otherwise let it commit its current transaction, but begin no other")
+        .say(
+            "This concerns "
+                + Words.and(subject.targets().stream().map(Target::partition).distinct().toList())
+                + ". With -p and a partition, logdiff txns --open names the producer and its first open offset.")
         .say(
             "One marker will end all open records of the producer, and can come as soon as the brokers are back. The COMMIT of a producer that is retrying would expose aborted records. An ABORT would hide committed records, and the coordinator writes one at once if the timeout has passed.")
+        .say(
+            "If the current transaction does not include the partition, the old records stay open, and a later ABORT would hide them. So pause the producer's input until logdiff txns has asked the coordinator, and you have followed that plan. If the producer of committed records cannot be paused, leave it running.")
         .say(
             "A killed producer's latest transaction is aborted too. Kafka Streams and Kafka Connect repeat that transaction, but a Flink job commits it on a restore, and so exposes the first records after all.")
         .say(

@@ -458,11 +458,16 @@ class TransactionSurveyTest {
   void withoutTheCoordinatorsLogRecordsThatMayBeJoinedAreSaved() throws IOException {
     Map<String, WrittenBroker> bySign =
         Map.of(
-            "an outage", new WrittenBroker().data(0, 10).outage().data(0, 20),
-            "two producer epochs", new WrittenBroker().data(0, 10).data(1, 20),
+            "an outage",
+            new WrittenBroker().data(0, 10).outage().data(0, 20),
+            "an outage after the last batch of a newer client",
+            abortedWithoutEntries(1).data(1, 13).outage(20, 30).withMetadataLog(),
+            "two producer epochs",
+            new WrittenBroker().data(0, 10).data(1, 20),
             "longer than any transaction",
-                new WrittenBroker().data(0, 10).goesOn(11).goesOn(HOUR).data(0, HOUR),
-            "stamped before the abort", abortedWithoutEntries(0).data(0, 11.5).data(0, 15));
+            new WrittenBroker().data(0, 10).goesOn(11).goesOn(HOUR).data(0, HOUR),
+            "stamped before the abort",
+            abortedWithoutEntries(0).data(0, 11.5).data(0, 15));
     for (Map.Entry<String, WrittenBroker> each : bySign.entrySet()) {
       ComparisonReport comparison = compare(each.getValue());
       assertEquals(Verdict.UNDETERMINED, comparison.verdict(), each.getKey());
@@ -566,6 +571,24 @@ class TransactionSurveyTest {
       }
       assertOutlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, expected, broker, broker, broker);
     }
+  }
+
+  @Test
+  void theProducerOfAbortedRecordsIsStoppedBeforeAnyStepStartsABroker() throws IOException {
+    WrittenBroker broker =
+        begun(2)
+            .data(99, 0, 11.5, 1)
+            .outage(12, 20)
+            .decided(false, 1, 15)
+            .entry(ONGOING, 1, 30)
+            .data(1, 31)
+            .isr("__transaction_state", new Isr(0, 2))
+            .metadataEnds(32)
+            .running();
+    List<ActionType> order = List.of(Note.STOP_PRODUCER, Note.ASK_COORDINATOR, Note.RESTORE_ISR);
+    Plan plan =
+        OpenTransactionResults.of(EvidenceView.shared(), survey(broker, broker, broker)).plan();
+    assertEquals(order, steps(plan).stream().filter(order::contains).toList());
   }
 
   @Test
