@@ -151,6 +151,7 @@ class SkippedMarkersTest {
             .flatMap(JsonNode::valueStream)
             .map(each -> each.path("type").asText())
             .toList());
+    assertSays(text("compare", SAMPLE.brokers(), "--plan"), "This concerns foo-1 and foo-2.");
     assertSays(
         plan.toString(),
         "abort --topic foo --partition 1 --start-offset 2",

@@ -31,6 +31,7 @@ record LostOnAllWords(Subject subject) {
                 : "Keep the transaction's producer from writing to "
                     + subject.partitions()
                     + " until the lost marker is written")
+        .sayIf(subject.targets().size() > 1, subject.whereToFindProducers())
         .say(
             "The producer's next marker there would give the old records its own outcome, and that cannot be undone. Stop the application between two transactions, or do not start it yet. No rebuild helps, because no replica has the marker.")
         .say(

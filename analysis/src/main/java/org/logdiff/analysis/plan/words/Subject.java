@@ -90,6 +90,13 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
     return few(targets().stream().map(Target::partition).distinct().toList(), "partitions");
   }
 
+  /** For a step about producers, which has no commands that would name the partitions. */
+  String whereToFindProducers() {
+    return "This concerns "
+        + Words.and(targets().stream().map(Target::partition).distinct().toList())
+        + ". With -p and a partition, logdiff txns --open names the producer and its first open offset.";
+  }
+
   /** Those for which the planner has made a provision. */
   String partitions(Provision provision) {
     return few(

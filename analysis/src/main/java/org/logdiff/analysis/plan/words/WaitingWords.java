@@ -1,8 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
 import org.logdiff.analysis.plan.Provision;
-import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.Words;
 
 /** The words for open records that a coordinator will end, with an ABORT if the time runs out. */
 record WaitingWords(Subject subject) {
@@ -29,10 +27,7 @@ record WaitingWords(Subject subject) {
             "Before you bring back any broker, ask the application's team about the first open records in "
                 + subject.namedPartitions()
                 + ". If those were aborted, kill their producer; otherwise let it commit its current transaction, but begin no other")
-        .say(
-            "This concerns "
-                + Words.and(subject.targets().stream().map(Target::partition).distinct().toList())
-                + ". With -p and a partition, logdiff txns --open names the producer and its first open offset.")
+        .say(subject.whereToFindProducers())
         .say(
             "One marker will end all open records of the producer, and can come as soon as the brokers are back. The COMMIT of a producer that is retrying would expose aborted records. An ABORT would hide committed records, and the coordinator writes one at once if the timeout has passed.")
         .say(
