@@ -30,13 +30,11 @@ public enum Note implements ActionType {
   COPY_BEFORE_ELECTION(Phase.COPY_AGAIN),
   START_LEADERS_FIRST(Phase.COPY_AGAIN),
   KEEP_COMMITTED_TRANSACTION(Phase.KEEP_STOPPED),
-
   WAIT_FOR_TRANSACTION(Phase.KEEP_STOPPED),
   // A producer that is retrying commits as soon as one of the later steps has started a broker.
   STOP_PRODUCER(Phase.KEEP_STOPPED),
   DECIDE_BEFORE_COORDINATOR(Phase.KEEP_STOPPED),
   ASK_COORDINATOR(Phase.KEEP_STOPPED),
-
   FIND_OUTCOME(Phase.KEEP_STOPPED),
   RESTORE_ISR(Phase.KEEP_STOPPED),
   COMMIT_LATER_TRANSACTION(Phase.KEEP_STOPPED),

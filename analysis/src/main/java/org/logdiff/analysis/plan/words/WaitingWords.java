@@ -33,7 +33,7 @@ record WaitingWords(Subject subject) {
         .say(
             "If the current transaction does not include the partition, the old records stay open, and a later ABORT would hide them. So pause the producer's input until logdiff txns has asked the coordinator, and you have followed that plan. If the producer of committed records cannot be paused, leave it running.")
         .say(
-            "A killed producer's latest transaction is aborted too. Kafka Streams and Kafka Connect repeat that transaction, but a Flink job commits it on a restore, and so exposes the first records after all.")
+            "A killed producer's latest transaction is aborted too. Kafka Streams and Kafka Connect repeat that transaction, but a Flink job commits it on a restore, and so exposes the first records after all. The abort also hides the producer's older open records in that transaction's other partitions, so do not kill the producer if any of those were committed.")
         .say(
             "If the cluster cannot wait for the answer, go on. Afterwards, have the team check the saved records against those that consumers get, and correct any difference.")
         .build();
