@@ -880,7 +880,7 @@ public final class SegmentCursor {
 
   /** Whether the broker has set the timestamps. */
   public boolean isLogAppendTime() {
-    return (fields.flags & RecordBatchHeader.TIMESTAMP_TYPE_MASK) != 0;
+    return (fields.attributes & RecordBatchHeader.TIMESTAMP_TYPE_MASK) != 0 && magic() > 0;
   }
 
   public boolean isTransactional() {

@@ -126,6 +126,7 @@ final class SegmentOracle {
     assertEquals(header.attributes(), cursor.attributes());
     assertEquals(header.isTransactional(), cursor.isTransactional());
     assertEquals(header.isControl(), cursor.isControl());
+    assertEquals(header.isLogAppendTime(), cursor.isLogAppendTime());
     assertEquals(header.hasDeleteHorizon(), cursor.hasDeleteHorizon());
     assertEquals(header.producerId(), cursor.producerId());
     assertEquals(header.producerEpoch(), cursor.producerEpoch());
