@@ -31,6 +31,7 @@ public enum Note implements ActionType {
   START_LEADERS_FIRST(Phase.COPY_AGAIN),
   KEEP_COMMITTED_TRANSACTION(Phase.KEEP_STOPPED),
   WAIT_FOR_TRANSACTION(Phase.KEEP_STOPPED),
+  KEEP_SHARED_PRODUCER(Phase.KEEP_STOPPED),
   // A producer that is retrying commits as soon as one of the later steps has started a broker.
   STOP_PRODUCER(Phase.KEEP_STOPPED),
   DECIDE_BEFORE_COORDINATOR(Phase.KEEP_STOPPED),

@@ -64,7 +64,9 @@ public final class Planner {
     return actions.isEmpty()
         ? Plan.NONE
         : new Planner(
-                UntilAnswered.of(StartOrder.addedTo(KeySteps.savingAll(actions), partitions)),
+                UntilAnswered.of(
+                    StartOrder.addedTo(
+                        KeySteps.savingAll(SharedProducers.keptRunningIn(actions)), partitions)),
                 partitions)
             .plan();
   }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.AssessedReplica;
@@ -124,6 +125,22 @@ public record Target(
         .forEach(each -> byProducer.merge(each.producerId(), startOffset(each), Math::min));
     open().forEach(each -> byProducer.merge(each.producerId(), each.firstOffset(), Math::min));
     return byProducer;
+  }
+
+  /** The same for the open transactions of some producers. */
+  Target ofProducers(Predicate<Long> producerIds) {
+    return new Target(
+        assessment,
+        replica,
+        EachMarker.in(findings).stream()
+            .filter(each -> producerIds.test(each.producerId()))
+            .toList(),
+        open()
+            .filter(each -> producerIds.test(each.producerId()))
+            .map(PartitionFacts.OpenTransaction::firstOffset)
+            .toList(),
+        files,
+        preconditions);
   }
 
   /** The offset of a finding about a lost marker is that of the marker. */

@@ -128,6 +128,7 @@ record NoteWords(Subject subject) {
                   + " is the leader, if that broker leads now: a replica that ends earlier would use offsets a second time.",
               "The present value of any key will do. Never produce to Kafka's internal topics; there, wait for the coordinator's next record.");
       case ASK_COORDINATOR -> new TransactionWords(subject).askCoordinator();
+      case KEEP_SHARED_PRODUCER -> new WaitingWords(subject).keepSharedProducer();
       case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
       case HOLD_PRODUCER -> new LostOnAllWords(subject).holdProducer();
       case SAVE_WRONG_OUTCOMES -> new LostOnAllWords(subject).save();

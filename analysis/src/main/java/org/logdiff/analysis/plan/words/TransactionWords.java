@@ -25,6 +25,8 @@ import org.logdiff.format.TopicPartition;
 record TransactionWords(Subject subject) {
   private static final String MAY_BE_HEALTHY =
       "If the application's team finds that the first saved records belong to the running transaction, do nothing. A healthy producer can leave the same files, for example if it sets its own timestamps or the brokers' clocks are seconds apart.";
+  static final String ABORT_REACHES_OTHER_PARTITIONS =
+      "The abort also hides the producer's older open records in that transaction's other partitions, so do not kill the producer if any of those were committed. logdiff txns --open lists them if you give it all topics.";
   private static final int ISRS_NAMED = 5;
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
@@ -224,12 +226,16 @@ record TransactionWords(Subject subject) {
                     : "If the first open records in "
                         + subject.namedPartitions()
                         + " must stay hidden")
-                + ", stop their producer before it commits; do not abort them by hand")
+                + ", stop their producer before it commits, unless it has committed records open elsewhere; write no ABORT by hand")
         .say(
             "They have not been committed. But their producer now runs a transaction in that partition, and one marker will end all of its open records. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
         .sayIf(isSuspected, MAY_BE_HEALTHY)
+        .sayIf(
+            isSuspected,
+            "A late batch is unlikely if the brokers have transaction.partition.verification.enable=true, the default from Kafka 3.6 on.")
         .say(
             "Kill or restart the application; logdiff txns --open names its transactional id. A restart ends the transaction at once, and a kill only at its timeout. The coordinator then aborts both, and the application does the work of its transaction again.")
+        .say(ABORT_REACHES_OTHER_PARTITIONS)
         .say(
             "A job that commits its last transaction on a restore, as Flink does, would expose the old records then. Either accept that, or restore it only after the timeout, and have the newer records sent again.")
         .build();
@@ -291,6 +297,7 @@ record TransactionWords(Subject subject) {
         .sayIf(subject.has(Provision.MAY_BE_ONE_TRANSACTION), MAY_BE_HEALTHY)
         .say(
             "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and kill the producer first if they were aborted.")
+        .sayIf(subject.has(Provision.KEEP_PRODUCER_RUNNING), ABORT_REACHES_OTHER_PARTITIONS)
         .say(
             "If it runs none, commit the transaction if the records were committed, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
         .sayIf(

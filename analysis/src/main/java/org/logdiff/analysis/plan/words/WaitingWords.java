@@ -1,6 +1,8 @@
 package org.logdiff.analysis.plan.words;
 
+import java.util.List;
 import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.report.Words;
 
 /** The words for open records that a coordinator will end, with an ABORT if the time runs out. */
 record WaitingWords(Subject subject) {
@@ -33,9 +35,42 @@ record WaitingWords(Subject subject) {
         .say(
             "If the current transaction does not include the partition, the old records stay open, and a later ABORT would hide them. So pause the producer's input until logdiff txns has asked the coordinator, and you have followed that plan. If the producer of committed records cannot be paused, leave it running.")
         .say(
-            "A killed producer's latest transaction is aborted too. Kafka Streams and Kafka Connect repeat that transaction, but a Flink job commits it on a restore, and so exposes the first records after all. The abort also hides the producer's older open records in that transaction's other partitions, so do not kill the producer if any of those were committed.")
+            "A killed producer's latest transaction is aborted too. Kafka Streams and Kafka Connect repeat that transaction, but a Flink job commits it on a restore, and so exposes the first records after all.")
+        .say(TransactionWords.ABORT_REACHES_OTHER_PARTITIONS)
         .say(
             "If the cluster cannot wait for the answer, go on. Afterwards, have the team check the saved records against those that consumers get, and correct any difference.")
+        .build();
+  }
+
+  Advice keepSharedProducer() {
+    List<String> ids =
+        subject.targets().stream()
+            .flatMap(each -> each.startOffsetsByProducer().keySet().stream())
+            .distinct()
+            .sorted()
+            .map(String::valueOf)
+            .toList();
+    return new AdviceBuilder(
+            "Do not stop "
+                + Subject.few(ids.stream().map(id -> "producer " + id).toList(), "producers")
+                + " to hide the first open records in "
+                + subject.namedPartitions()
+                + ", because that can hide committed records in other partitions. Pause the consumers that must not read aborted records")
+        .sayIf(
+            ids.size() > 1,
+            "The producer ids are "
+                + subject.ofEach(
+                    each ->
+                        Words.and(
+                            each.startOffsetsByProducer().keySet().stream()
+                                .sorted()
+                                .map(String::valueOf)
+                                .toList()))
+                + ".")
+        .say(
+            "The producer's transaction gets the same marker in all its partitions. A COMMIT exposes these records even if they were aborted, and an ABORT hides the older open records in the partitions that a later step names. Kill the producer only if none of those records were committed.")
+        .say(
+            "After a COMMIT, have the application's team find the aborted records in the saved file, and correct or skip them. Then resume the consumers.")
         .build();
   }
 
