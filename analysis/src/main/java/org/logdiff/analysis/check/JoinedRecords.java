@@ -59,7 +59,7 @@ final class JoinedRecords {
   Set<Long> suspectsIn(Replica replica, WalkedLog log, InterruptionScan scan) {
     justBegun.forEach(begunByMs::remove);
     return log.open()
-        .filter(each -> mayLackMarker(each, replica, log) || seemsOlder(each, scan))
+        .filter(each -> mayLackMarker(each, replica, log) || mayBeOlder(each, scan))
         .map(ProducerState::producerId)
         .collect(Collectors.toSet());
   }
@@ -71,13 +71,13 @@ final class JoinedRecords {
         || !epochs.epochAt(open.openFirstOffset()).equals(epochs.epochAt(open.openLastOffset()));
   }
 
-  private boolean seemsOlder(ProducerState open, InterruptionScan scan) {
+  private boolean mayBeOlder(ProducerState open, InterruptionScan scan) {
     long startMs = startMsOf.applyAsLong(open.producerId());
     return begunByMs.getOrDefault(open.producerId(), Long.MAX_VALUE)
             < startMs - ClockSkew.ASSUMED_MS
-        || BatchAfterAbort.among(scan.lastBatchesOf(open.producerId()), open.openFirstOffset())
-            .filter(batch -> batch.isOlderThan(startMs))
-            .isPresent();
+        || (startMs >= 0
+            && BatchAfterAbort.isAmong(
+                scan.lastBatchesOf(open.producerId()), open.openFirstOffset()));
   }
 
   /**
@@ -101,7 +101,7 @@ final class JoinedRecords {
         findings
             .draft(
                 FindingKind.LONG_RUNNING_TRANSACTION,
-                "the open records of producer %d from offset %d seem to begin before its current transaction, whose marker will decide them too"
+                "the open records of producer %d from offset %d may begin before its current transaction, whose marker will decide them too"
                     .formatted(data.producerId(), data.firstOffset()))
             .at(data.firstOffset())
             .of(data.producerId())

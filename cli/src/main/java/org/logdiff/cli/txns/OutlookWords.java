@@ -215,7 +215,7 @@ final class OutlookWords {
       return "Its marker was on its way, and can give its first records the wrong outcome: they may be of an earlier transaction.";
     }
     return outlook.seemsLate()
-        ? "Waiting can do harm: its first batch seems to have arrived after the end of an earlier transaction (KAFKA-12671), and the next COMMIT would expose that batch."
+        ? "Waiting can do harm: its first batch may have arrived after the end of an earlier transaction (KAFKA-12671), and the next COMMIT would expose that batch."
         : "Waiting can do harm: its first records may be of an earlier transaction, whose marker is missing.";
   }
 

@@ -430,7 +430,7 @@ public record OpenOnAll(
                       : timeout.isEmpty()
                           ? "the next marker decides them too"
                           : "the abort at " + timeout + " would discard them too"),
-              "the data seems to begin before the coordinator's current transaction, so an earlier marker may be lost, or may have come before its data");
+              "the data may begin before the coordinator's current transaction, so an earlier marker may be lost, or may have come before its data");
       case TOO_OLD ->
           new Prospect(
               "read_committed consumers are stuck, and waiting is unlikely to help",

@@ -27,16 +27,30 @@ public final class BatchAfterAbort {
   /**
    * @param batches the producer's last ones
    */
-  public static Optional<BatchAfterAbort> among(List<ProducerBatch> batches, long firstOffset) {
+  static Optional<BatchAfterAbort> among(List<ProducerBatch> batches, long firstOffset) {
+    return withAnyTimestamp(batches, firstOffset)
+        .filter(each -> each.isStampedBeforeAbort() && !each.mayBeRepeated());
+  }
+
+  /** Whether an ABORT of the same producer epoch precedes the batch, whatever its timestamp is. */
+  public static boolean isAmong(List<ProducerBatch> batches, long firstOffset) {
+    return withAnyTimestamp(batches, firstOffset).isPresent();
+  }
+
+  private static Optional<BatchAfterAbort> withAnyTimestamp(
+      List<ProducerBatch> batches, long firstOffset) {
     return IntStream.range(1, batches.size())
         .filter(index -> batches.get(index).firstOffset() == firstOffset)
+        .filter(
+            index ->
+                batches.get(index - 1).type() == ProducerBatch.Type.ABORT
+                    && batches.get(index - 1).epoch() == batches.get(index).epoch())
         .mapToObj(index -> new BatchAfterAbort(batches, index))
-        .filter(each -> each.isStampedBeforeAbort() && !each.mayBeRepeated())
         .findFirst();
   }
 
   /** Whether the batch is older than a transaction, even if the clocks differ a little. */
-  public boolean isOlderThan(long startMs) {
+  boolean isOlderThan(long startMs) {
     return sentMs() < startMs - ClockSkew.ASSUMED_MS;
   }
 
@@ -78,12 +92,8 @@ public final class BatchAfterAbort {
   }
 
   private boolean isStampedBeforeAbort() {
-    ProducerBatch marker = batches.get(first - 1);
     long beforeMs = abortMs() - sentMs();
-    return marker.type() == ProducerBatch.Type.ABORT
-        && marker.epoch() == batches.get(first).epoch()
-        && 0 < beforeMs
-        && beforeMs < InheritedLosses.LONGEST_TRANSACTION_MS;
+    return 0 < beforeMs && beforeMs < InheritedLosses.LONGEST_TRANSACTION_MS;
   }
 
   /**

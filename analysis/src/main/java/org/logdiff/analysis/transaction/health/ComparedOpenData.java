@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
@@ -145,10 +146,23 @@ public record ComparedOpenData(
     return new WriteTime(
         timestampMs,
         timeOf(before(offset, ComparedOpenData::isMarker)),
-        timeOf(
-            events.subList(ProducerEvents.firstAbove(events, offset), events.size()).stream()
-                .filter(event -> isHere(event) && isMarker(event))
-                .findFirst()));
+        hasLogAppendTime(offset)
+            ? timestampMs
+            : timeOf(
+                events.subList(ProducerEvents.firstAbove(events, offset), events.size()).stream()
+                    .filter(event -> isHere(event) && isMarker(event))
+                    .findFirst()));
+  }
+
+  private boolean hasLogAppendTime(long offset) {
+    try {
+      return new BatchLocator()
+          .holding(replicas.get(replica), offset)
+          .filter(batch -> batch.header().isLogAppendTime())
+          .isPresent();
+    } catch (IOException e) {
+      return false; // the report lists the files that could not be read
+    }
   }
 
   private Optional<ProducerEvent> before(long offset, Predicate<ProducerEvent> which) {

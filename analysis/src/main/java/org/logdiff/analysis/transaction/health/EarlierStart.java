@@ -17,12 +17,17 @@ import org.logdiff.analysis.witness.alignment.Match;
 record EarlierStart(
     OutlookJudge.Evidence evidence, OpenData data, CoordinatorEntry entry, OpenDataOwners owners) {
 
-  /** Whether anything suggests an earlier start. */
-  boolean isSuggested() {
+  /** Whether anything suggests an earlier start, or a late batch is not ruled out. */
+  boolean isSuggested(Optional<PossiblyLateBatch> afterAbort) {
     return data.hasSeveralEpochs()
         || hasUnseenBeginning()
         || (mayShareEpoch()
-            && (seemsToLackMarkerWithin() || isShownByBrokers() || isSuggestedByTimestamps()));
+            && (seemsToLackMarkerWithin()
+                || isShownByBrokers()
+                || isSuggestedByTimestamps()
+                || afterAbort
+                    .filter(batch -> !batch.isOfTransaction(startMs(), previousDecidedMs()))
+                    .isPresent()));
   }
 
   /**

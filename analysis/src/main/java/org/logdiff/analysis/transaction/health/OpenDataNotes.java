@@ -51,7 +51,7 @@ public final class OpenDataNotes {
             "the outcome of producer %d's records from offset %d"
                 .formatted(data.producerId(), data.firstOffset()),
             outlook.isJoined() || outlook.abortsAtMs() != null
-                ? "the records seem to begin before the coordinator's current transaction, whose marker will decide them too"
+                ? "the records may begin before the coordinator's current transaction, whose marker will decide them too"
                 : "the first records may be of an earlier transaction, and the producer's next marker decides them all. An answer needs the producer's current entry in __transaction_state",
             true));
   }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.ProducerProtocol;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
@@ -23,7 +24,7 @@ record UnattributedData(
     boolean mayCoordinatorBeBlocked) {
 
   /** Whether the partition's own log suggests that a later transaction will decide the records. */
-  boolean mayBeJoined() {
+  boolean mayBeJoined(Optional<PossiblyLateBatch> afterAbort) {
     return data.hasSeveralEpochs()
         || (data.records() > 0 && endsBeforeOutage())
         || (data.records() > 0
@@ -31,7 +32,8 @@ record UnattributedData(
             && (data.hasGapWithin()
                 || (data.mayLackDeletedMarker() && mayHaveHadOutage())
                 || wasOpenInOutage()
-                || mayHaveComeLate()));
+                || seemsToHaveComeLate()
+                || afterAbort.filter(batch -> !batch.isSentAfterAbort()).isPresent()));
   }
 
   /** With any client, the next transaction may have begun without a batch in this partition. */
@@ -67,20 +69,17 @@ record UnattributedData(
         || (leaderEpoch > 1 && history.mayLoseMarkers(0, leaderEpoch));
   }
 
-  private boolean mayHaveComeLate() {
-    return data.hasSeveralBatches()
-        && (isFirstBatchTooOld()
-            || (data.followsAbortOfSameEpoch() && !isStampedAfterAbort() && isUnusual()));
+  private boolean seemsToHaveComeLate() {
+    return data.hasSeveralBatches() && (isFirstBatchTooOld() || isUnusuallyEarly());
   }
 
   /** An old timestamp alone is what any healthy job with event timestamps leaves. */
-  private boolean isUnusual() {
+  private boolean isUnusuallyEarly() {
     long spanMs = data.last().timestampMs() - data.first().timestampMs();
-    return mayCoordinatorBeBlocked
-        || (spanMs > ClockSkew.ASSUMED_MS
-            && BatchAfterAbort.among(data.batches(), data.firstOffset())
-                .filter(batch -> batch.isUnusuallyEarly(data.lastBatchLagMs()))
-                .isPresent());
+    return spanMs > ClockSkew.ASSUMED_MS
+        && BatchAfterAbort.among(data.batches(), data.firstOffset())
+            .filter(batch -> batch.isUnusuallyEarly(data.lastBatchLagMs()))
+            .isPresent();
   }
 
   /** If the last batch is just as old, the age only suggests that one transaction hangs. */
@@ -88,10 +87,5 @@ record UnattributedData(
     long firstMs = data.first().latestMs();
     return firstMs < age.asOfMs() - InheritedLosses.LONGEST_TRANSACTION_MS
         && firstMs < data.last().latestMs() - ClockSkew.ASSUMED_MS;
-  }
-
-  private boolean isStampedAfterAbort() {
-    return data.first().isPlausible()
-        && data.first().timestampMs() >= data.markerBefore().timestampMs() - ClockSkew.CLOSE_MS;
   }
 }

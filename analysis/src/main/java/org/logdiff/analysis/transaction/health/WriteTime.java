@@ -22,6 +22,16 @@ public record WriteTime(long timestampMs, long brokerBeforeMs, long brokerAfterM
         && (brokerAfterMs < 0 || timestampMs <= brokerAfterMs + SLACK_MS);
   }
 
+  /** The same, and the timestamp is not far beyond the time of the copy. */
+  boolean mayBeSendingTime(long copiedMs) {
+    return isPlausible() && timestampMs <= copiedMs + YoungTransactions.MOST_AGE_MS;
+  }
+
+  /** Whether the timestamp is a broker's, as with LogAppendTime. */
+  boolean isAppendTime() {
+    return timestampMs >= 0 && timestampMs == brokerAfterMs;
+  }
+
   /** The time for statistics; -1 if there is none. */
   long estimatedMs() {
     return isPlausible() ? timestampMs : brokerAfterMs;

@@ -18,16 +18,24 @@ public final class YoungTransactions {
    * @param newestMs the latest time in the internal topics; -1 without the metadata log
    */
   static boolean include(OpenData data, ReplicaAge age, long startMs, long newestMs) {
-    if (age.inSyncMs() < 0 && newestMs < 0) {
-      return false;
-    }
-    long copiedMs = age.inSyncMs() < 0 ? Math.max(age.lastWriteMs(), newestMs) : age.asOfMs();
+    return (age.inSyncMs() >= 0 || newestMs >= 0)
+        && mayInclude(data, startMs, copiedMs(age, newestMs));
+  }
+
+  /** The earliest time at which the replica can have been copied. */
+  static long copiedMs(ReplicaAge age, long newestMs) {
+    return age.inSyncMs() < 0 ? Math.max(age.lastWriteMs(), newestMs) : age.asOfMs();
+  }
+
+  /** Whether the transaction is young if the replica was copied at that time. */
+  static boolean mayInclude(OpenData data, long startMs, long copiedMs) {
     WriteTime first = data.first();
-    boolean mayBeSendingTime = first.isPlausible() && first.timestampMs() <= copiedMs + MOST_AGE_MS;
     long beganMs =
         startMs >= 0
             ? startMs
-            : Math.max(first.brokerBeforeMs(), mayBeSendingTime ? first.timestampMs() : -1);
+            : Math.max(
+                first.brokerBeforeMs(),
+                first.mayBeSendingTime(copiedMs) ? first.timestampMs() : -1);
     return copiedMs - Math.min(beganMs, first.latestMs()) <= MOST_AGE_MS;
   }
 }

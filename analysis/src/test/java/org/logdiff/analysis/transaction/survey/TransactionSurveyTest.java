@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -505,8 +506,8 @@ class TransactionSurveyTest {
                 .data(0, 10),
             "its last batch lags too",
             abortedWithoutEntries(0).data(0, 11.5).goesOn(20).data(0, 19.5),
-            "event timestamps",
-            abortedWithoutEntries(0).data(0, LONG_AGO).goesOn(14).goesOn(70).data(0, LONG_AGO),
+            "event timestamps, seconds after an abort",
+            abortedWithoutEntries(0).data(0, LONG_AGO).goesOn(14).goesOn(40).data(0, LONG_AGO),
             "transaction.version=2",
             abortedWithoutEntries(1).data(1, 11.5).data(1, 60));
     for (Map.Entry<String, WrittenBroker> each : byCause.entrySet()) {
@@ -605,6 +606,125 @@ class TransactionSurveyTest {
       Outlook outlook = survey(broker).blocked().get(0).worst();
       assertEquals(isrSize < 2, outlook.mayBeJoined(), "ISR of " + isrSize);
       assertEquals(isrSize >= 2, outlook.isYoung(), "ISR of " + isrSize);
+    }
+  }
+
+  @Test
+  void aLateBatchIsDoubtedWithAnyTimestampUnlessItsTransactionHasOnlyJustBegun()
+      throws IOException {
+    for (int seed = 0; seed < 60; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      double start = random.nextBoolean() ? 12.3 : 17;
+      double timestamp = List.of(LONG_AGO, 5.0, 11.0, 11.8, HOUR).get(random.nextInt(5));
+      boolean hasEntries = random.nextBoolean();
+      boolean hasAppendTime = random.nextInt(5) == 0;
+      int isrSize = List.of(0, 1, 3, 3).get(random.nextInt(4));
+      double copied = isrSize < 2 && random.nextBoolean() ? 20 : 60;
+      WrittenBroker late = hasEntries ? ended(false) : abortedWithoutEntries(0);
+      WrittenBroker healthy = hasEntries ? ended(false) : abortedWithoutEntries(0);
+      if (hasAppendTime) {
+        late.logAppendTime();
+      }
+      if (hasAppendTime && hasEntries) {
+        healthy.logAppendTime();
+      }
+      late.data(0, hasAppendTime ? 12.25 : timestamp);
+      healthy.data(0, start + (hasAppendTime ? 0.01 : -0.05));
+      for (WrittenBroker broker : List.of(late, healthy)) {
+        if (hasEntries) {
+          broker.entry(ONGOING, 0, start);
+        }
+        if (random.nextBoolean()) {
+          broker.data(0, start + 0.1);
+        }
+        broker
+            .isr("foo", new Isr(3, 2))
+            .isr("__transaction_state", new Isr(isrSize, 2))
+            .metadataEnds(copied)
+            .running();
+        boolean isLate = broker.equals(late);
+        String name = "seed " + seed + (isLate ? ", late" : ", healthy");
+        Outlook outlook = survey(broker).blocked().get(0).worst();
+        assertEquals(isLate, outlook.isJoined() || outlook.mayBeJoined(), name);
+        ComparisonReport comparison = compare(broker);
+        assertEquals(
+            isLate ? Verdict.UNDETERMINED : Verdict.CONSISTENT, comparison.verdict(), name);
+        assertEquals(
+            isLate,
+            steps(Comparison.resultOf(comparison).plan()).contains(Note.SAVE_OPEN_RECORDS),
+            name);
+        if (hasEntries && isrSize == 3) {
+          assertEquals(isLate, !timeoutsIn(check(broker)).isEmpty(), name);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aBatchFromJustBeforeTheAbortIsNotDoubtedBecauseOfASlowCopy() throws IOException {
+    WrittenBroker broker =
+        abortedWithoutEntries(0).data(0, 11.98).isr("foo", new Isr(3, 2)).metadataEnds(200);
+    assertEquals(Verdict.CONSISTENT, compare(broker).verdict());
+    assertEquals(Verdict.UNDETERMINED, compare(broker.goesOn(60)).verdict());
+  }
+
+  @Test
+  void eventTimestampsNeedNoStepSecondsAfterAnAbortAndRaiseNoDoubtAfterACommit()
+      throws IOException {
+    for (boolean isCommit : List.of(false, true)) {
+      WrittenBroker broker =
+          ended(isCommit).entry(ONGOING, 0, 13).data(0, LONG_AGO).isr("foo", new Isr(3, 2));
+      assertOutlook(
+          Reason.RUNNING, isCommit ? WAIT : List.of(), broker.metadataEnds(isCommit ? 60 : 20));
+    }
+    WrittenBroker appendedLater =
+        ended(false).entry(ONGOING, 0, 13).goesOn(14).data(0, LONG_AGO).goesOn(60);
+    assertOutlook(Reason.RUNNING, WAIT, appendedLater);
+  }
+
+  @Test
+  void noProducerIsStoppedWhileItsCommittedRecordsAreOpenInAnotherPartition() throws IOException {
+    for (boolean isCommit : List.of(false, true)) {
+      WrittenBroker other =
+          new WrittenBroker()
+              .data(0, 11)
+              .marker(PRODUCER, 1, 20.1, isCommit)
+              .data(1, 22)
+              .outage()
+              .data(2, 31);
+      WrittenBroker broker =
+          new WrittenBroker()
+              .protocol(2)
+              .beside(other)
+              .entry(ONGOING, 0, 10)
+              .data(0, 11)
+              .decided(isCommit, 1, 20)
+              .entry(ONGOING, 1, 21)
+              .decided(false, 2, 25)
+              .outage()
+              .entry(ONGOING, 2, 30)
+              .data(2, 31);
+      ComparisonReport comparison =
+          Comparison.run(
+              new ComparisonRequest(
+                  write(broker, broker), List.of(), List.of("foo"), 1, 64L << 20, 100),
+              Progress.NONE);
+      for (Plan plan :
+          List.of(
+              Comparison.resultOf(comparison).plan(),
+              OpenTransactionResults.of(EvidenceView.shared(), survey(broker, broker)).plan())) {
+        assertEquals(!isCommit, steps(plan).contains(Note.STOP_PRODUCER), plan::toString);
+        assertEquals(
+            isCommit,
+            plan.actions().stream()
+                .anyMatch(
+                    each ->
+                        PlanWords.of(each)
+                            .title()
+                            .startsWith(
+                                "Do not stop producer 7 to hide the first open records in foo-1")),
+            plan::toString);
+      }
     }
   }
 

@@ -22,6 +22,7 @@ import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -59,6 +60,7 @@ final class WrittenBroker {
   private int statePartitions = 1;
   private boolean hasMetadataLog;
   private boolean isRunning;
+  private boolean hasLogAppendTime;
   private double metadataEndSeconds = 20;
   private final Map<String, Isr> isrs = new HashMap<>();
 
@@ -113,6 +115,12 @@ final class WrittenBroker {
     return this;
   }
 
+  /** The timestamps of all later batches are the broker's. */
+  WrittenBroker logAppendTime() {
+    hasLogAppendTime = true;
+    return this;
+  }
+
   WrittenBroker gap() {
     nextOffset++;
     return this;
@@ -125,6 +133,12 @@ final class WrittenBroker {
 
   private WrittenBroker add(MemoryRecords batch, int offsets) {
     batch.batches().forEach(each -> each.setPartitionLeaderEpoch(leaderEpoch));
+    if (hasLogAppendTime) {
+      batch
+          .batches()
+          .forEach(
+              each -> each.setMaxTimestamp(TimestampType.LOG_APPEND_TIME, each.maxTimestamp()));
+    }
     log.write(batch.buffer().array(), batch.buffer().arrayOffset(), batch.sizeInBytes());
     nextOffset += offsets;
     return this;
