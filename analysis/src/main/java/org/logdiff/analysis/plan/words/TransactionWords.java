@@ -296,7 +296,7 @@ record TransactionWords(Subject subject) {
             exports())
         .sayIf(subject.has(Provision.MAY_BE_ONE_TRANSACTION), MAY_BE_HEALTHY)
         .say(
-            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and kill the producer first if they were aborted.")
+            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and kill the producer first only if its old records in all partitions were aborted.")
         .sayIf(subject.has(Provision.KEEP_PRODUCER_RUNNING), ABORT_REACHES_OTHER_PARTITIONS)
         .say(
             "If it runs none, commit the transaction if the records were committed, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")

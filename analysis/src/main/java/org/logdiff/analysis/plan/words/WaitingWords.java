@@ -12,7 +12,10 @@ record WaitingWords(Subject subject) {
                 + subject.partitions()
                 + (subject.has(Provision.SAVE_BEFORE_NEXT_MARKER)
                     ? " now, because an abort would discard them even if some were committed"
-                    : " now, because the abort at the timeout discards them"))
+                    : " now, because the abort at the timeout discards them")
+                + (subject.has(Provision.RESTORE_JOB_MEANWHILE)
+                    ? ". Restore a stopped Flink job before the timeout, unless a step below concerns it"
+                    : ""))
         .say(
             "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect repeat a transaction that they had not committed, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
             new TransactionWords(subject).exports())
@@ -28,7 +31,7 @@ record WaitingWords(Subject subject) {
     return new AdviceBuilder(
             "Before you bring back any broker, ask the application's team about the first open records in "
                 + subject.namedPartitions()
-                + ". If those were aborted, kill their producer; otherwise let it commit its current transaction, but begin no other")
+                + ". If those were aborted, and their producer has no committed records open elsewhere, kill it; otherwise let it commit its current transaction, but begin no other")
         .say(subject.whereToFindProducers())
         .say(
             "One marker will end all open records of the producer, and can come as soon as the brokers are back. The COMMIT of a producer that is retrying would expose aborted records. An ABORT would hide committed records, and the coordinator writes one at once if the timeout has passed.")
@@ -68,7 +71,7 @@ record WaitingWords(Subject subject) {
                                 .toList()))
                 + ".")
         .say(
-            "The producer's transaction gets the same marker in all its partitions. A COMMIT exposes these records even if they were aborted, and an ABORT hides the older open records in the partitions that a later step names. Kill the producer only if none of those records were committed.")
+            "The producer's transaction gets the same marker in all its partitions. A COMMIT exposes these records even if they were aborted, and an ABORT hides the older open records in the partitions that the other steps name. Kill the producer only if none of those records were committed. Otherwise let it commit its current transaction, and run logdiff txns again before it begins another.")
         .say(
             "After a COMMIT, have the application's team find the aborted records in the saved file, and correct or skip them. Then resume the consumers.")
         .build();
