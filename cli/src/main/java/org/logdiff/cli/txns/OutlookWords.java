@@ -216,7 +216,7 @@ final class OutlookWords {
     }
     return outlook.seemsLate()
         ? "Waiting can do harm: its first batch may have arrived after the end of an earlier transaction (KAFKA-12671), and the next COMMIT would expose that batch."
-        : "Waiting can do harm: its first records may be of an earlier transaction, whose marker is missing.";
+        : "Waiting can do harm: its first records may be of an earlier transaction, whose marker is missing or came before them.";
   }
 
   private static String shortIsrs(Outlook outlook) {

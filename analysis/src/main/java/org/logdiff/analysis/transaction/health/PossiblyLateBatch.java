@@ -6,7 +6,7 @@ import org.logdiff.analysis.witness.alignment.ClockSkew;
 /**
  * An older client's first open batch, if it directly follows an ABORT of the same producer epoch.
  * The batch may have been on its way when the producer aborted (KAFKA-12671). This class says
- * whether a time shows otherwise, on the assumption that the clocks agree.
+ * whether a time shows otherwise, on the assumption that the producer's clock is not ahead.
  *
  * @param copiedMs the latest time that the evidence is known to cover
  * @param isSurelyHeld false if the transaction may only seem old, because its partition was copied
@@ -25,9 +25,11 @@ record PossiblyLateBatch(OpenData data, long copiedMs, boolean isSurelyHeld) {
    * @param decidedMs when the coordinator decided the abort; empty if that entry is gone
    */
   boolean isOfTransaction(long startMs, OptionalLong decidedMs) {
-    return isAppendedSince(startMs)
-        || isSentSince(
-            Math.max(decidedMs.orElse(assumedDecidedMs()), startMs - ClockSkew.ASSUMED_MS));
+    long decided = decidedMs.orElse(assumedDecidedMs());
+    // The producer may have the leader's clock, and the ABORT shows how far that can be ahead.
+    long leadMs = Math.max(0, data.markerBefore().timestampMs() - decided - ClockSkew.CLOSE_MS);
+    return isAppendedSince(startMs + leadMs)
+        || isSentSince(Math.max(decided, startMs - ClockSkew.ASSUMED_MS) + leadMs);
   }
 
   /** A busy producer sends just before its ABORT is appended, so any slow copy has such batches. */

@@ -669,6 +669,50 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void aLeadersClockThatIsAheadDoesNotRuleOutALateBatch() throws IOException {
+    WrittenBroker broker =
+        begun(0)
+            .decided(false, 0, 12)
+            .marker(PRODUCER, 0, 15, false)
+            .data(0, 14.5)
+            .entry(ONGOING, 0, 15.2)
+            .goesOn(60);
+    assertEquals(Reason.BEGAN_EARLIER, survey(broker).blocked().get(0).worst().reason());
+  }
+
+  @Test
+  void aBlockedCoordinatorRaisesNoQuestionAboutKillingTheProducerOfCommittedRecords()
+      throws IOException {
+    WrittenBroker other =
+        new WrittenBroker()
+            .data(0, 11)
+            .marker(PRODUCER, 0, 15.1, true)
+            .data(0, 22)
+            .marker(PRODUCER, 0, 25.1, false)
+            .data(0, LONG_AGO);
+    WrittenBroker broker =
+        new WrittenBroker()
+            .beside(other)
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .outage(12, 28)
+            .decided(true, 0, 15)
+            .entry(ONGOING, 0, 21)
+            .decided(false, 0, 25)
+            .entry(ONGOING, 0, 30)
+            .data(0, 31)
+            .isr("__transaction_state", new Isr(1, 2))
+            .metadataEnds(32)
+            .running();
+    List<ActionType> steps =
+        steps(
+            OpenTransactionResults.of(EvidenceView.shared(), survey(broker, broker, broker))
+                .plan());
+    assertTrue(steps.contains(Note.KEEP_SHARED_PRODUCER), steps::toString);
+    assertFalse(steps.contains(Note.DECIDE_BEFORE_COORDINATOR), steps::toString);
+  }
+
+  @Test
   void eventTimestampsNeedNoStepSecondsAfterAnAbortAndRaiseNoDoubtAfterACommit()
       throws IOException {
     for (boolean isCommit : List.of(false, true)) {
