@@ -26,10 +26,20 @@ record PossiblyLateBatch(OpenData data, long copiedMs, boolean isSurelyHeld) {
    */
   boolean isOfTransaction(long startMs, OptionalLong decidedMs) {
     long decided = decidedMs.orElse(assumedDecidedMs());
-    // The producer may have the leader's clock, and the ABORT shows how far that can be ahead.
-    long leadMs = Math.max(0, data.markerBefore().timestampMs() - decided - ClockSkew.CLOSE_MS);
+    long leadMs = leaderLeadMs(decided);
     return isAppendedSince(startMs + leadMs)
         || isSentSince(Math.max(decided, startMs - ClockSkew.ASSUMED_MS) + leadMs);
+  }
+
+  /**
+   * How far the leader's clock, which the producer may share, is ahead of the coordinator's. Of a
+   * small difference, a part is only the ABORT's way to the leader.
+   */
+  private long leaderLeadMs(long decidedMs) {
+    long differenceMs = data.markerBefore().timestampMs() - decidedMs;
+    return differenceMs > ClockSkew.ASSUMED_MS
+        ? differenceMs
+        : Math.max(0, differenceMs - ClockSkew.CLOSE_MS);
   }
 
   /** A busy producer sends just before its ABORT is appended, so any slow copy has such batches. */

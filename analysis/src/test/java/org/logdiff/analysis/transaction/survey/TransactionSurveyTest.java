@@ -674,8 +674,10 @@ class TransactionSurveyTest {
         begun(0)
             .decided(false, 0, 12)
             .marker(PRODUCER, 0, 15, false)
-            .data(0, 14.5)
-            .entry(ONGOING, 0, 15.2)
+            .data(0, 14.96)
+            .entry(ONGOING, 0, 12.3)
+            .coordinatorGoesOn(66)
+            .goesOn(16)
             .goesOn(60);
     assertEquals(Reason.BEGAN_EARLIER, survey(broker).blocked().get(0).worst().reason());
   }
