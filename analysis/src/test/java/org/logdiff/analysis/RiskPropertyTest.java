@@ -183,7 +183,7 @@ class RiskPropertyTest {
         bound = Math.min(bound, Math.max(batch.baseOffset(), replica.logStartOffset()));
       }
     }
-    return Math.min(bound, replica.lastStableOffset());
+    return Math.min(bound, Math.max(replica.lastStableOffset(), replica.logStartOffset()));
   }
 
   /** What is needed, as {@code offset needer reason}. */
