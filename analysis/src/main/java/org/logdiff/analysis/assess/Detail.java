@@ -14,7 +14,7 @@ import org.logdiff.format.TopicPartition;
  * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
  *     Fingerprint.aliases}
  * @param commits the offsets that a group has lost
- * @param timeout null unless one is known to be ahead that discards open records
+ * @param timeout null unless a timeout is known whose abort will discard open records
  * @param further the findings that this one is the example of. Only a comparison has any, so they
  *     are not stored
  */
@@ -41,8 +41,10 @@ public record Detail(
 
   /**
    * When a coordinator will abort a producer's open records in a partition, and how many those are.
+   *
+   * @param hasPassed whether the transaction is known to have been Ongoing after that time
    */
-  public record Timeout(long producerId, long atMs, long records) {}
+  public record Timeout(long producerId, long atMs, long records, boolean hasPassed) {}
 
   /** A committed offset that the group's coordinator no longer finds. */
   public record LostCommit(String group, TopicPartition partition, long offset) {}
@@ -319,7 +321,27 @@ public record Detail(
 
   /** Whether the coordinator can neither commit nor abort until some brokers are back. */
   public boolean waitsForCoordinator() {
-    return timeout != null && !shortIsrs.isEmpty();
+    return timeout != null
+        && shortIsrs.stream()
+            .anyMatch(each -> each.statePartition() != null && each.refusesWrites());
+  }
+
+  /**
+   * Whether the undecided transaction can end as soon as brokers are back or its coordinator works
+   * again. A known outcome and a known later transaction have steps of their own.
+   */
+  public boolean endsWhenCoordinatorIsBack() {
+    return (has(Fact.WAITS_FOR_ISR)
+            || has(Fact.COORDINATOR_IS_LATE)
+            || has(Fact.COORDINATOR_MAY_BE_DOWN))
+        && !has(Fact.COORDINATOR_WRITES_MARKER)
+        && !has(Fact.JOINS_LATER_TRANSACTION)
+        && !has(Fact.COMMITTED);
+  }
+
+  /** Whether such a transaction may time out, although the coordinator's entry is not known. */
+  public boolean mayTimeOutUnseen() {
+    return timeout == null && has(Fact.COORDINATOR_MAY_BE_DOWN) && endsWhenCoordinatorIsBack();
   }
 
   public Detail withTimeout(Timeout other) {
@@ -330,6 +352,7 @@ public record Detail(
    * Whether the COMMIT of a running transaction may also expose records that were not committed.
    */
   public boolean mayBeExposedByNextCommit() {
-    return has(Fact.JOINS_LATER_TRANSACTION) && !has(Fact.COMMITTED);
+    return (has(Fact.JOINS_LATER_TRANSACTION) || (has(Fact.MAY_BEGIN_EARLIER) && timeout != null))
+        && !has(Fact.COMMITTED);
   }
 }

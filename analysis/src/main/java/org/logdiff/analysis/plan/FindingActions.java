@@ -38,7 +38,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -444,14 +443,16 @@ final class FindingActions {
 
   private List<ActionType> ofOpenTransaction(Detail detail) {
     List<ActionType> types = new ArrayList<>();
-    if (detail.timeout() != null || detail.has(Fact.MAY_BEGIN_EARLIER)) {
+    if (detail.timeout() != null
+        || detail.mayTimeOutUnseen()
+        || detail.has(Fact.MAY_BEGIN_EARLIER)) {
       types.add(Note.SAVE_OPEN_RECORDS);
     }
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
       // To stop a producer that runs a later transaction would abort the older records too.
       types.add(detail.has(Fact.MAY_BEGIN_EARLIER) ? Note.ASK_COORDINATOR : Note.HOLD_PRODUCER);
     }
-    if ((detail.has(Fact.MAY_BEGIN_EARLIER) && endsWhenCoordinatorIsBack(detail))
+    if ((detail.has(Fact.MAY_BEGIN_EARLIER) && detail.endsWhenCoordinatorIsBack())
         || (detail.has(Fact.MAY_BE_COMMITTED) && detail.waitsForCoordinator())) {
       types.add(Note.DECIDE_BEFORE_COORDINATOR);
     }
@@ -462,15 +463,6 @@ final class FindingActions {
       types.add(Note.RESTORE_ISR);
     }
     return types.stream().distinct().toList();
-  }
-
-  /** A known outcome and a known later transaction have steps of their own. */
-  private static boolean endsWhenCoordinatorIsBack(Detail detail) {
-    return Stream.of(Fact.WAITS_FOR_ISR, Fact.COORDINATOR_IS_LATE, Fact.COORDINATOR_MAY_BE_DOWN)
-            .anyMatch(detail::has)
-        && !detail.has(Fact.COORDINATOR_WRITES_MARKER)
-        && !detail.has(Fact.JOINS_LATER_TRANSACTION)
-        && !detail.has(Fact.COMMITTED);
   }
 
   /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */

@@ -58,10 +58,12 @@ public enum Provision {
   SAVE_REPLACED_VALUES(Note.SAVE_WRONG_OUTCOMES),
   CORRECT_COMMITTED_OFFSETS(Note.CORRECT_WRONG_OUTCOMES),
   RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION),
-  /** The plan has no step that waits for the running transaction. */
+  /** The plan has no step that waits for the running transaction, whose timeout may be ahead. */
   RESTORE_JOB_MEANWHILE(Note.SAVE_OPEN_RECORDS),
   /** No timeout is ahead that the report could name. */
   SAVE_BEFORE_NEXT_MARKER(Note.SAVE_OPEN_RECORDS),
+  /** A later step lets the coordinator act again. */
+  SAVE_BEFORE_COORDINATOR(Note.SAVE_OPEN_RECORDS),
   /** The first records may be those of a healthy transaction. */
   MAY_BE_ONE_TRANSACTION(Note.STOP_PRODUCER, Note.FIND_OUTCOME),
   START_COORDINATORS(Note.ASK_COORDINATOR),
@@ -251,7 +253,20 @@ public enum Provision {
           target ->
               target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_MAY_BE_DOWN));
       case RESTORE_JOB_MEANWHILE ->
-          target -> target.details().anyMatch(each -> each.has(Detail.Fact.IS_NOT_AWAITED));
+          target ->
+              target
+                  .details()
+                  .filter(each -> each.timeout() == null || !each.timeout().hasPassed())
+                  .anyMatch(
+                      each ->
+                          each.has(Detail.Fact.IS_NOT_AWAITED)
+                              || (each.endsWhenCoordinatorIsBack()
+                                  && !each.has(Detail.Fact.MAY_BEGIN_EARLIER)));
+      case SAVE_BEFORE_COORDINATOR ->
+          target ->
+              target
+                  .details()
+                  .anyMatch(each -> each.endsWhenCoordinatorIsBack() || each.waitsForCoordinator());
       case SAVE_COMMITTED_RECORDS ->
           target ->
               target

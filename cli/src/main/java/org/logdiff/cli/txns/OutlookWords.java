@@ -55,14 +55,30 @@ final class OutlookWords {
         + (outlook.mayBeJoined() && outlook.lostOnAll().isEmpty()
             ? " Its first records may be of an earlier transaction, so the producer's next marker can give them the wrong outcome."
             : "")
-        + (outlook.abortsAtMs() == null
-                || outlook.isCurrent()
-                || outlook.waiting() == Outlook.Waiting.HELPS
-            ? ""
-            : " The same producer has a later transaction here, which times out at "
-                + Times.readable(outlook.abortsAtMs())
-                + ". Its marker releases the consumers, but gives these records its own outcome.")
+        + timeout(outlook)
         + pendingOffsets(outlook);
+  }
+
+  /** Empty if the reason has named the timeout. */
+  private static String timeout(Outlook outlook) {
+    if (outlook.abortsAtMs() == null || outlook.waiting() == Outlook.Waiting.HELPS) {
+      return "";
+    }
+    String timesOut =
+        (outlook.hasTimedOut() ? "timed out at " : "times out at ")
+            + Times.readable(outlook.abortsAtMs());
+    if (!outlook.isCurrent()) {
+      return " The same producer has a later transaction here, which "
+          + timesOut
+          + ". Its marker releases the consumers, but gives these records its own outcome.";
+    }
+    if (!outlook.losesRecordsAtTimeout()) {
+      return "";
+    }
+    return (outlook.reason() == Outlook.Reason.COORDINATOR_LATE ? "" : " It " + timesOut + ".")
+        + " The coordinator's abort discards "
+        + Phrases.count(outlook.data().records(), "record", "records")
+        + " here.";
   }
 
   private static String pendingOffsets(Outlook outlook) {

@@ -114,6 +114,7 @@ public record OpenOnAll(
     if (!outlook.isStuck()
         && outlook.reason() != Outlook.Reason.BEGAN_EARLIER
         && !outlook.mayBeJoined()
+        && outlook.missing().stream().noneMatch(MissingState::isBlocked)
         && !isLong(outlook)
         && !seemsLong(outlook, longest)) {
       if (answer.lacksCompletedMarker()

@@ -18,6 +18,7 @@ import org.logdiff.analysis.transaction.leaderless.Testimony;
  * @param abortsAtMs when the timeout passes of the transaction that the coordinator runs for this
  *     producer in this partition; null without one. The reason says whether it is this one
  * @param timeoutMs of that transaction
+ * @param hasTimedOut whether that transaction is known to have been Ongoing after its timeout
  * @param eventMs when the coordinator ended it, or else wrote its last entry; null if unknown
  * @param isCommitted null if the outcome is not known
  * @param mayBeCommitted whether a committed transaction is among those to which the data can belong
@@ -41,6 +42,7 @@ public record Outlook(
     Long asOfMs,
     Long abortsAtMs,
     Integer timeoutMs,
+    boolean hasTimedOut,
     Long eventMs,
     Boolean isCommitted,
     boolean mayBeCommitted,
@@ -119,12 +121,20 @@ public record Outlook(
     return reason == Reason.BELOW_MIN_ISR || reason == Reason.MIN_ISR_UNKNOWN;
   }
 
-  /** Whether a timeout is ahead, whose ABORT would hide records that may be meant to be read. */
+  /** Whether the ABORT after a timeout would hide records that may be meant to be read. */
   public boolean losesRecordsAtTimeout() {
     return abortsAtMs != null
         && data.records() > 0
         && switch (reason) {
-          case RUNNING, BEGAN_EARLIER, LATE_DATA, NOT_RUNNING -> true;
+          case RUNNING,
+              BELOW_MIN_ISR,
+              MIN_ISR_UNKNOWN,
+              COORDINATOR_LATE,
+              COORDINATOR_OFFLINE,
+              BEGAN_EARLIER,
+              LATE_DATA,
+              NOT_RUNNING ->
+              true;
           case MARKER_LOST_ON_ALL_REPLICAS,
               MARKER_MISSED,
               CLEANER_PASSED,
@@ -142,7 +152,8 @@ public record Outlook(
   /** Present if it {@linkplain #losesRecordsAtTimeout loses records}. */
   public Optional<Detail.Timeout> timeout() {
     return losesRecordsAtTimeout()
-        ? Optional.of(new Detail.Timeout(data.producerId(), abortsAtMs, data.records()))
+        ? Optional.of(
+            new Detail.Timeout(data.producerId(), abortsAtMs, data.records(), hasTimedOut))
         : Optional.empty();
   }
 
@@ -231,6 +242,7 @@ public record Outlook(
         asOfMs,
         abortsAtMs,
         timeoutMs,
+        hasTimedOut,
         eventMs,
         outcome,
         mayBeCommitted,

@@ -726,6 +726,8 @@ public final class OutlookJudge {
                 : evidence.age().asOfMs()),
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
+        hasDeadline
+            && (reason == Reason.COORDINATOR_LATE || ongoingUntilMs() > entry.timeoutAtMs()),
         known(end.map(End::markerMs).orElse(isOfEnd ? owners.completedMs() : lastEntryMs)),
         outcome,
         !isThisOne
@@ -743,6 +745,18 @@ public final class OutlookJudge {
         !mayBeJoined && isYoung(reason),
         mayBeJoined,
         outcome == null ? testimony() : Testimony.NONE);
+  }
+
+  /** A coordinator writes no further entry while its partition refuses writes. */
+  private long ongoingUntilMs() {
+    return Math.max(
+        log.currentAsOfMs(data.producerId()),
+        evidence
+            .coordinators()
+            .shortIsr(entry.log().partition())
+            .filter(ShortIsr::refusesWrites)
+            .map(ShortIsr::asOfMs)
+            .orElse(-1L));
   }
 
   private boolean mayHaveLostMarker() {

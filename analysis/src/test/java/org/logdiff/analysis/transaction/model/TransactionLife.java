@@ -731,7 +731,8 @@ public final class TransactionLife {
                 > YoungTransactions.MOST_AGE_MS + CLOCKS_APART_MS);
     count(
         Count.WRONG_UNSAVED_RECORDS,
-        outlook.reason() == Reason.RUNNING
+        outlook.isCurrent()
+            && outlook.abortsAtMs() != null
             && !outlook.isYoung()
             && outlook.data().records() > 0
             && !typesFor(plan, log).contains(Note.SAVE_OPEN_RECORDS));

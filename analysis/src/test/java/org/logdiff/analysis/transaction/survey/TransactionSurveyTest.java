@@ -368,7 +368,7 @@ class TransactionSurveyTest {
           broker.entry(EMPTY, epoch, 80);
         }
         broker.entry(ONGOING, epoch, 90).data(epoch, 91).goesOn(100);
-        Detail.Timeout timeout = new Detail.Timeout(PRODUCER, WrittenBroker.ms(150), 4);
+        Detail.Timeout timeout = new Detail.Timeout(PRODUCER, WrittenBroker.ms(150), 4, false);
         SurveyReport survey = survey(broker, broker);
         ComparisonReport comparison = compare(broker);
         assertEquals(Optional.of(timeout), survey.blocked().get(0).worst().timeout());
@@ -650,7 +650,7 @@ class TransactionSurveyTest {
         assertEquals(
             isLate ? Verdict.UNDETERMINED : Verdict.CONSISTENT, comparison.verdict(), name);
         assertEquals(
-            isLate,
+            isLate || isrSize < (hasEntries ? 2 : 1),
             steps(Comparison.resultOf(comparison).plan()).contains(Note.SAVE_OPEN_RECORDS),
             name);
         if (hasEntries && isrSize == 3) {
@@ -913,7 +913,7 @@ class TransactionSurveyTest {
 
   @Test
   void aCoordinatorThatIsLate() throws IOException {
-    List<ActionType> check = List.of(Note.CHECK_COORDINATOR);
+    List<ActionType> check = List.of(Note.SAVE_OPEN_RECORDS, Note.CHECK_COORDINATOR);
     assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));
     assertEquals(check, steps(Comparison.resultOf(compare(begun(2).goesOn(HOUR))).plan()));
     assertOutlook(
@@ -944,7 +944,11 @@ class TransactionSurveyTest {
                   .isr(topic, new Isr(size, minIsr));
           Outlook outlook =
               assertOutlook(
-                  reason, reason == Reason.RUNNING ? List.of() : List.of(Note.RESTORE_ISR), broker);
+                  reason,
+                  reason == Reason.RUNNING
+                      ? List.of()
+                      : List.of(Note.SAVE_OPEN_RECORDS, Note.RESTORE_ISR),
+                  broker);
           assertFalse(outlook.isAbandoned());
           assertEquals(
               reason == Reason.RUNNING
@@ -954,6 +958,48 @@ class TransactionSurveyTest {
                   .map(each -> each.partition("foo-0") + " lacks " + each.awaited())
                   .toList());
         }
+      }
+    }
+  }
+
+  /** A coordinator that returns after the timeout aborts within seconds. */
+  @Test
+  void openRecordsAreSavedBeforeAnyStepThatLetsTheirCoordinatorAbort() throws IOException {
+    for (int seed = 0; seed < 40; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      String blockedTopic = random.nextInt(3) == 0 ? "foo" : "__transaction_state";
+      int isrSize = random.nextInt(2);
+      boolean hasEntry = blockedTopic.equals("foo") || isrSize == 1 || random.nextBoolean();
+      double copied = blockedTopic.equals("foo") || random.nextBoolean() ? 20 : HOUR / 6;
+      WrittenBroker broker =
+          (hasEntry ? begun(2 * random.nextInt(2)) : new WrittenBroker().data(0, 11))
+              .isr("foo", new Isr(3, 2))
+              .isr("__transaction_state", new Isr(3, 2))
+              .isr(blockedTopic, new Isr(isrSize, 2))
+              .metadataEnds(copied)
+              .running();
+      String name = "seed " + seed;
+      Optional<Detail.Timeout> timeout =
+          Optional.of(new Detail.Timeout(PRODUCER, ms(70), 2, copied > 70)).filter(any -> hasEntry);
+      SurveyReport survey = survey(broker);
+      assertEquals(timeout, survey.blocked().get(0).worst().timeout(), name);
+      ComparisonReport comparison = compare(broker);
+      assertEquals(
+          List.of(timeout),
+          comparison.partitions().get(0).findings().stream()
+              .filter(each -> each.kind() == FindingKind.OPEN_ON_ALL_REPLICAS)
+              .map(each -> Optional.ofNullable(each.detail().timeout()))
+              .toList(),
+          name);
+      for (Plan plan :
+          List.of(
+              Comparison.resultOf(comparison).plan(),
+              OpenTransactionResults.of(EvidenceView.shared(), survey).plan())) {
+        assertEquals(Note.SAVE_OPEN_RECORDS, steps(plan).get(0), name);
+        assertEquals(
+            copied < 70 || !hasEntry,
+            PlanWords.of(plan.actions().get(0)).title().contains("Flink"),
+            name);
       }
     }
   }

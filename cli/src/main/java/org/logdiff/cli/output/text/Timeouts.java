@@ -49,22 +49,31 @@ public final class Timeouts {
     if (timeouts.isEmpty()) {
       return "";
     }
-    long transactions = timeouts.stream().map(Timeout::producerId).distinct().count();
-    String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
-    String records =
-        Phrases.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
-    String abort =
-        transactions == 1
-            ? " Unless its producer commits first, the coordinator aborts a transaction at %s, which discards %s."
-                .formatted(first, records)
-            : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
-                .formatted(transactions, first, records);
-    return abort
+    return abort(timeouts)
         + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
             ? " A commit exposes the older ones even if they were aborted."
             : "")
         + (details.stream().anyMatch(Detail::waitsForCoordinator)
             ? " A coordinator can neither commit nor abort until its brokers are back."
             : "");
+  }
+
+  private static String abort(Collection<Timeout> timeouts) {
+    long transactions = timeouts.stream().map(Timeout::producerId).distinct().count();
+    String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
+    String records =
+        Phrases.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
+    if (timeouts.stream().anyMatch(Timeout::hasPassed)) {
+      return transactions == 1
+          ? " A transaction timed out at %s. Unless its producer commits first, the coordinator aborts it as soon as it can, which discards %s."
+              .formatted(first, records)
+          : " Unless their producers commit first, the coordinators abort %d transactions, which discards %s. The first one timed out at %s."
+              .formatted(transactions, records, first);
+    }
+    return transactions == 1
+        ? " Unless its producer commits first, the coordinator aborts a transaction at %s, which discards %s."
+            .formatted(first, records)
+        : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
+            .formatted(transactions, first, records);
   }
 }

@@ -1,5 +1,6 @@
 package org.logdiff.cli.output.text;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -31,11 +32,32 @@ class TimeoutsTest {
             .endsWith("can neither commit nor abort until its brokers are back."));
   }
 
+  @Test
+  void anIsrThatMayBeLargeEnoughBlocksNoCoordinator() {
+    for (ShortIsr isr :
+        List.of(
+            new ShortIsr(0, List.of(1), List.of(2), null, null),
+            new ShortIsr(null, List.of(1), List.of(2), 2, null))) {
+      assertTrue(headline(Detail.NONE.withShortIsrs(List.of(isr))).endsWith("3 records."));
+    }
+  }
+
+  @Test
+  void aTimeoutThatHasPassedIsNoDeadline() {
+    assertEquals(
+        " A transaction timed out at 1970-01-01 00:01:00 UTC. Unless its producer commits first, the coordinator aborts it as soon as it can, which discards 3 records.",
+        headline(Detail.NONE, true));
+  }
+
   private static String headline(Detail detail) {
+    return headline(detail, false);
+  }
+
+  private static String headline(Detail detail, boolean hasPassed) {
     Finding finding =
         new FindingBuilder(FindingKind.OPEN_ON_ALL_REPLICAS, "", null, "")
             .at(5)
-            .detail(detail.withTimeout(new Detail.Timeout(7, 60_000, 3)))
+            .detail(detail.withTimeout(new Detail.Timeout(7, 60_000, 3, hasPassed)))
             .build();
     return Timeouts.ofFindings(PlacedFinding.of("foo-0", List.of(finding), null));
   }
