@@ -184,7 +184,7 @@ public final class TransactionListing {
                 || pass.hasGaps();
         ClusterMetadataLog metadata =
             ClusterMetadataLog.read(
-                view, needsMetadata ? choice.logDirs() : List.of(), Set.of(held.topic()));
+                view, needsMetadata ? allLogDirs(choice) : List.of(), Set.of(held.topic()));
         Map<Path, String> logDirs = new LinkedHashMap<>();
         choice.logDirs().forEach(logDir -> logDirs.put(logDir, replica.name()));
         notes.addAll(new StoppedBrokers(view, logDirs, metadata).doubtsAboutRecords(held));
@@ -200,6 +200,11 @@ public final class TransactionListing {
     } catch (IOException e) {
       failures.add(Shown.path(choice.source().directory()) + ": " + Unreadable.why(e));
     }
+  }
+
+  /** A fetch has the coordinators' logs and the metadata log in the directories of other nodes. */
+  private List<Path> allLogDirs(ReplicaChoice choice) {
+    return Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList();
   }
 
   private LongConsumer progressOf(Replica replica) {
@@ -237,7 +242,7 @@ public final class TransactionListing {
     Outlooks outlooks =
         new Outlooks(
             view,
-            Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
+            allLogDirs(choice),
             InterruptedData.producersAmong(
                 Stream.concat(
                         facts.open().stream().map(OpenData::producerId),
