@@ -339,9 +339,11 @@ public record Detail(
         && !has(Fact.COMMITTED);
   }
 
-  /** Whether such a transaction may time out, although the coordinator's entry is not known. */
+  /** Whether an abort may discard records that have to be saved, at a time that is not known. */
   public boolean mayTimeOutUnseen() {
-    return timeout == null && has(Fact.COORDINATOR_MAY_BE_DOWN) && endsWhenCoordinatorIsBack();
+    return timeout == null
+        && (has(Fact.MAY_BEGIN_EARLIER)
+            || (has(Fact.COORDINATOR_MAY_BE_DOWN) && endsWhenCoordinatorIsBack()));
   }
 
   public Detail withTimeout(Timeout other) {
@@ -352,7 +354,7 @@ public record Detail(
    * Whether the COMMIT of a running transaction may also expose records that were not committed.
    */
   public boolean mayBeExposedByNextCommit() {
-    return (has(Fact.JOINS_LATER_TRANSACTION) || (has(Fact.MAY_BEGIN_EARLIER) && timeout != null))
+    return (has(Fact.JOINS_LATER_TRANSACTION) || has(Fact.MAY_BEGIN_EARLIER))
         && !has(Fact.COMMITTED);
   }
 }

@@ -443,9 +443,7 @@ final class FindingActions {
 
   private List<ActionType> ofOpenTransaction(Detail detail) {
     List<ActionType> types = new ArrayList<>();
-    if (detail.timeout() != null
-        || detail.mayTimeOutUnseen()
-        || detail.has(Fact.MAY_BEGIN_EARLIER)) {
+    if (detail.timeout() != null || detail.mayTimeOutUnseen()) {
       types.add(Note.SAVE_OPEN_RECORDS);
     }
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
@@ -489,7 +487,10 @@ final class FindingActions {
     } else if (detail.has(Fact.MAY_BE_RUNNING)) {
       types.add(Note.WAIT_FOR_TRANSACTION);
     } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && detail.has(Fact.COMMITTED)) {
-      types.add(Note.COMMIT_LATER_TRANSACTION);
+      types.add(
+          detail.waitsForCoordinator() && detail.timeout().hasPassed()
+              ? Note.COMMIT_BEFORE_COORDINATOR
+              : Note.COMMIT_LATER_TRANSACTION);
     } else if (detail.has(Fact.MARKER_MAY_BE_ELSEWHERE) && !assessment.isCompared()) {
       types.add(COMPARE_FIRST);
     } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && !detail.has(Fact.MAY_BE_COMMITTED)) {

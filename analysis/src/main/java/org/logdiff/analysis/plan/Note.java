@@ -35,6 +35,7 @@ public enum Note implements ActionType {
   // A producer that is retrying commits as soon as one of the later steps has started a broker.
   STOP_PRODUCER(Phase.KEEP_STOPPED),
   DECIDE_BEFORE_COORDINATOR(Phase.KEEP_STOPPED),
+  COMMIT_BEFORE_COORDINATOR(Phase.KEEP_STOPPED),
   ASK_COORDINATOR(Phase.KEEP_STOPPED),
   FIND_OUTCOME(Phase.KEEP_STOPPED),
   RESTORE_ISR(Phase.KEEP_STOPPED),

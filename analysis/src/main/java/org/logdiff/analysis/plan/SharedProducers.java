@@ -35,6 +35,7 @@ final class SharedProducers {
 
   private static boolean needsCommit(Action action) {
     return action.type() == Note.COMMIT_LATER_TRANSACTION
+        || action.type() == Note.COMMIT_BEFORE_COORDINATOR
         || (action.type() == Note.KEEP_COMMITTED_TRANSACTION
             && action
                 .targets()

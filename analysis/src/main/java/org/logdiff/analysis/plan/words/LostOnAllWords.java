@@ -27,13 +27,15 @@ record LostOnAllWords(Subject subject) {
             subject.isBrief()
                 ? "Keep the producer from writing to "
                     + subject.namedPartitions()
-                    + " until the repair ends"
+                    + " until the repair ends; stop it only between two transactions"
                 : "Keep the transaction's producer from writing to "
                     + subject.partitions()
-                    + " until the lost marker is written")
+                    + " until the lost marker is written. Stop it only between two transactions, because an abort can hide its committed records in other topics")
         .sayIf(subject.targets().size() > 1, subject.whereToFindProducers())
         .say(
             "The producer's next marker there would give the old records its own outcome, and that cannot be undone. Stop the application between two transactions, or do not start it yet. No rebuild helps, because no replica has the marker.")
+        .say(
+            "A kill or a restart aborts the producer's running transaction. If that transaction includes another partition that has lost a COMMIT, the abort hides those records. logdiff txns --open shows such partitions if you give it all topics.")
         .say(
             "Only a leader takes a marker. If a partition has none, check its brokers with logdiff start, and start them first.")
         .build();

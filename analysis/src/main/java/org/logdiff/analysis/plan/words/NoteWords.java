@@ -117,6 +117,7 @@ record NoteWords(Subject subject) {
       case DECIDE_BEFORE_COORDINATOR -> new WaitingWords(subject).decideFirst();
       case SAVE_OPEN_RECORDS -> new WaitingWords(subject).save();
       case WAIT_FOR_TRANSACTION -> new WaitingWords(subject).await();
+      case COMMIT_BEFORE_COORDINATOR -> new WaitingWords(subject).commitFirst();
       case COMMIT_LATER_TRANSACTION -> new WaitingWords(subject).commitLater();
       case GIVE_OTHER_REPLICAS -> new UnseenWords(subject).give();
       case FIND_OTHER_REPLICAS -> new UnseenWords(subject).find();

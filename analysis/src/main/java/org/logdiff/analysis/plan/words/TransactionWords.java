@@ -226,7 +226,7 @@ record TransactionWords(Subject subject) {
                     : "If the first open records in "
                         + subject.namedPartitions()
                         + " must stay hidden")
-                + ", stop their producer before it commits, but first check with logdiff txns --open on all topics that it has no committed records open. Write no ABORT by hand")
+                + ", stop their producer before it commits, but first check with logdiff txns --open on all topics that it has no later transaction after committed open records. Write no ABORT by hand")
         .say(
             "They have not been committed. But their producer now runs a transaction in that partition, and one marker will end all of its open records. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
         .sayIf(isSuspected, MAY_BE_HEALTHY)

@@ -101,14 +101,32 @@ record WaitingWords(Subject subject) {
   }
 
   Advice commitLater() {
-    return new AdviceBuilder(
-            "Have the producer commit its later transaction in "
-                + subject.partitions()
-                + " before the timeout; if it cannot, have the committed records sent again")
+    return commit(
+        "Have the producer commit its later transaction in "
+            + subject.partitions()
+            + " before the timeout; if it cannot, have the committed records sent again",
+        "The commit needs the coordinator. If a partition of __transaction_state is offline or below min.insync.replicas, bring back its brokers. If the timeout will pass before they are back, begin the commit first, and keep retrying it.");
+  }
+
+  /**
+   * Only the periodic {@code TransactionCoordinator.abortTimedOutTransactions} applies a timeout
+   * (seen on Kafka 4.4.0).
+   */
+  Advice commitFirst() {
+    return commit(
+        "Before you bring back any broker, have the producer begin to commit its later transaction in "
+            + subject.partitions()
+            + ", and keep retrying. The timeout has passed, so the coordinator will abort within seconds of its return. If the commit fails, have the committed records sent again",
+        "Only a commit that reaches the coordinator before its next check for timeouts succeeds. By default, that check runs every 10 seconds, and commitTransaction() retries for 60 seconds (max.block.ms). If the call times out, the producer must repeat it, and must not abort.");
+  }
+
+  private static Advice commit(String title, String aboutCoordinator) {
+    return new AdviceBuilder(title)
         .say(
             "One marker will end both transactions. A COMMIT releases the old records, and an ABORT hides them although they were committed. Do not restart the producer, because that aborts its transaction. Write no marker by hand, because it would decide the later records too.")
+        .say(aboutCoordinator)
         .say(
-            "The commit needs the coordinator. If a partition of __transaction_state is offline or below min.insync.replicas, bring back its brokers first.")
+            "The COMMIT also exposes the producer's older open records in that transaction's other partitions. If those may have been aborted, first pause the consumers that must not read them.")
         .say(
             "Run logdiff again after that marker. If it was an ABORT, the report names the hidden records. Send only those again, because the saved file also has the later transaction, which was never committed.")
         .build();

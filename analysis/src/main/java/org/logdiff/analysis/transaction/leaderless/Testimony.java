@@ -17,7 +17,7 @@ public record Testimony(List<String> clauses, boolean isVetoed, boolean needsMet
             ? ""
             : (isVetoed
                     ? " The evidence disagrees about the outcome: "
-                    : " This evidence does not prove the outcome: ")
+                    : " These facts prove no outcome, because they may be of another transaction: ")
                 + String.join("; ", clauses)
                 + ".")
         + (needsMetadata

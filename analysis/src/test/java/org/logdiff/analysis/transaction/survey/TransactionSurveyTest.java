@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.TransactionListing;
+import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -53,6 +55,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.health.AbortCause;
@@ -61,6 +64,7 @@ import org.logdiff.analysis.transaction.health.MissingState;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.WrittenBroker.Isr;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.WrittenMetadata;
@@ -571,6 +575,53 @@ class TransactionSurveyTest {
         expected.add(2, Note.RESTORE_ISR);
       }
       assertOutlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, expected, broker, broker, broker);
+    }
+  }
+
+  @Test
+  void afterTheTimeoutTheCommitBeginsBeforeTheCoordinatorIsBack() throws IOException {
+    for (int isrSize : List.of(0, 1)) {
+      WrittenBroker broker =
+          begun(2)
+              .outage(12, 20)
+              .decided(true, 1, 15)
+              .entry(ONGOING, 1, 30)
+              .data(1, 31)
+              .isr("__transaction_state", new Isr(isrSize, 2))
+              .metadataEnds(100)
+              .running();
+      assertOutlook(
+          Reason.MARKER_LOST_ON_ALL_REPLICAS,
+          List.of(
+              Note.SAVE_OPEN_RECORDS,
+              Note.KEEP_COMMITTED_TRANSACTION,
+              Note.COMMIT_BEFORE_COORDINATOR,
+              Note.RESTORE_ISR),
+          broker,
+          broker,
+          broker);
+    }
+  }
+
+  /** A fetch stores the metadata log in a directory of the controller. */
+  @Test
+  void theListingOfOneReplicaUsesTheControllersMetadataLog() throws IOException {
+    Path logDir = write(begun(0).outage(12, 28).decided(false, 0, 15).goesOn(100)).get(0).get(0);
+    Path controller = Files.createDirectory(logDir.resolveSibling("controller-9"));
+    Files.move(logDir.resolve("__cluster_metadata-0"), controller.resolve("__cluster_metadata-0"));
+    for (List<Path> others : List.of(List.of(logDir), List.of(logDir, controller))) {
+      TransactionsReport report =
+          TransactionListing.run(
+              EvidenceView.shared(),
+              new TransactionsRequest(
+                  List.of(logDir), Optional.of("foo-0"), TransactionFilter.ALL, 100),
+              new OtherBrokers(others, OptionalInt.of(1), RunningBrokers.NONE),
+              BrokerNames.STORED,
+              Progress.NONE);
+      assertEquals(
+          others.contains(controller),
+          report.fates().open().get(0).lostOnAll().stream()
+              .anyMatch(each -> each.event() == LifeEvent.NO_LEADER));
     }
   }
 

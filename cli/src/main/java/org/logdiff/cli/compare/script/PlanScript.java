@@ -505,6 +505,7 @@ public final class PlanScript {
                         Note.CHECK_LATER_MARKER,
                         Note.HOLD_PRODUCER,
                         Note.DECIDE_BEFORE_COORDINATOR,
+                        Note.COMMIT_BEFORE_COORDINATOR,
                         Note.KEEP_SHARED_PRODUCER,
                         Note.CONFIRM_LOG_STARTS,
                         Note.SAVE_OPEN_RECORDS,

@@ -49,7 +49,7 @@ public final class Timeouts {
     if (timeouts.isEmpty()) {
       return "";
     }
-    return abort(timeouts)
+    return abort(timeouts, details.stream().anyMatch(Detail::mayTimeOutUnseen))
         + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
             ? " A commit exposes the older ones even if they were aborted."
             : "")
@@ -58,11 +58,13 @@ public final class Timeouts {
             : "");
   }
 
-  private static String abort(Collection<Timeout> timeouts) {
+  private static String abort(Collection<Timeout> timeouts, boolean mayBeMore) {
     long transactions = timeouts.stream().map(Timeout::producerId).distinct().count();
     String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
     String records =
-        Phrases.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
+        (mayBeMore ? "at least " : "")
+            + Phrases.count(
+                timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
     if (timeouts.stream().anyMatch(Timeout::hasPassed)) {
       return transactions == 1
           ? " A transaction timed out at %s. Unless its producer commits first, the coordinator aborts it as soon as it can, which discards %s."

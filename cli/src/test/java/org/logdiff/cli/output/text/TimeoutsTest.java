@@ -49,16 +49,31 @@ class TimeoutsTest {
         headline(Detail.NONE, true));
   }
 
+  @Test
+  void recordsWithoutAKnownTimeoutMakeTheCountALowerBound() {
+    List<Finding> findings =
+        List.of(
+            finding(Detail.NONE.withTimeout(new Detail.Timeout(7, 60_000, 3, false))),
+            finding(Detail.of(Fact.MAY_BEGIN_EARLIER)));
+    assertTrue(
+        Timeouts.ofFindings(PlacedFinding.of("foo-0", findings, null))
+            .endsWith(
+                "at least 3 records. A commit exposes the older ones even if they were aborted."));
+  }
+
   private static String headline(Detail detail) {
     return headline(detail, false);
   }
 
   private static String headline(Detail detail, boolean hasPassed) {
-    Finding finding =
-        new FindingBuilder(FindingKind.OPEN_ON_ALL_REPLICAS, "", null, "")
-            .at(5)
-            .detail(detail.withTimeout(new Detail.Timeout(7, 60_000, 3, hasPassed)))
-            .build();
+    Finding finding = finding(detail.withTimeout(new Detail.Timeout(7, 60_000, 3, hasPassed)));
     return Timeouts.ofFindings(PlacedFinding.of("foo-0", List.of(finding), null));
+  }
+
+  private static Finding finding(Detail detail) {
+    return new FindingBuilder(FindingKind.OPEN_ON_ALL_REPLICAS, "", null, "")
+        .at(5)
+        .detail(detail)
+        .build();
   }
 }
