@@ -131,16 +131,17 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
             && suspect.match().lastDecided().isPresent();
     if (!suspect.data().isOpen() && !isVetoed) {
       return new Testimony(
-          List.of(), false, mayMetadataDecide && doubt == Doubt.MAY_HAVE_HAD_MARKER);
+          List.of(), false, mayMetadataDecide && doubt == Doubt.MAY_HAVE_HAD_MARKER, false);
     }
+    SecondWitnesses witnesses = new SecondWitnesses(suspect);
     return isDecided
         ? Testimony.NONE
         : new Testimony(
-            new SecondWitnesses(suspect).testimony(),
+            witnesses.testimony(),
             isVetoed,
             mayMetadataDecide
-                && (suspect.stretches().get(0).isAtLogEnd()
-                    || doubt == Doubt.MAY_HAVE_JOINED_NEXT));
+                && (suspect.stretches().get(0).isAtLogEnd() || doubt == Doubt.MAY_HAVE_JOINED_NEXT),
+            witnesses.lackOtherPartitions());
   }
 
   private List<CoordinatorEntry> entriesOf(LoggedTransaction owner) {

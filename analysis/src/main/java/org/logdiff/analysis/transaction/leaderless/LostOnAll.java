@@ -222,7 +222,7 @@ public record LostOnAll(
               partition,
               producerId,
               offsets,
-              "a transaction ended while the partition may have had no leader (KAFKA-20734), and the producer has gone on since. Consumers wait for the next marker. That marker, also the ABORT at a timeout, can give the earlier records the wrong outcome. Export those offsets now with "
+              "an earlier transaction may have ended while the partition had no leader (KAFKA-20734), and the producer now has one there. Consumers wait for the next marker. That marker, also the ABORT at a timeout, can give the earlier records the wrong outcome. Export those offsets now with "
                   + exportOptions()
                   + ", and run logdiff again after that marker"
                   + proof.testimony().afterClause()));

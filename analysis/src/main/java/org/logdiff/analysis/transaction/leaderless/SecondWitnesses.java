@@ -40,7 +40,8 @@ record SecondWitnesses(UnmarkedData suspect) {
                 .sequenceOf(suspect.data().producerId(), suspect.evidence().partition()),
             suspect.data().epoch());
     if (rivals.isEmpty()) {
-      return confirmedCommit()
+      return lastCommitInOutage()
+          .filter(last -> isCommittedElsewhere())
           .map(owner -> match.narrowedTo(owner, SAME_TRANSACTION, ClockSkew.ASSUMED))
           .orElse(match);
     }
@@ -133,7 +134,7 @@ record SecondWitnesses(UnmarkedData suspect) {
    * the data too. Those had ended while the partition had a leader, if the last one began before
    * the outage. That rests on clocks, so another partition must confirm it, and it names no ABORT.
    */
-  private Optional<LoggedTransaction> confirmedCommit() {
+  private Optional<LoggedTransaction> lastCommitInOutage() {
     List<LoggedTransaction> owners = suspect.match().owners();
     if (owners.size() != 2
         || owners.get(0).kind() != LoggedTransaction.Kind.REMOVED
@@ -149,8 +150,12 @@ record SecondWitnesses(UnmarkedData suspect) {
                 Boolean.TRUE.equals(last.isCommit())
                     && last.times().isComplete()
                     && beganBeforeOutage(last)
-                    && suspect.isSkipped(last, 0))
-        .filter(last -> isCommittedElsewhere());
+                    && suspect.isSkipped(last, 0));
+  }
+
+  /** Whether a COMMIT would be named if another partition were there to confirm it. */
+  boolean lackOtherPartitions() {
+    return lastCommitInOutage().isPresent() && neighbours().isEmpty();
   }
 
   /** Whether other partitions have records from the same time, and have all of them committed. */

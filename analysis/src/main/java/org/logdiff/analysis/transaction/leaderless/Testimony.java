@@ -7,9 +7,12 @@ import java.util.List;
  *
  * @param isVetoed whether a witness contradicts the alignment, so that nothing may decide instead
  * @param needsMetadata whether the times without a leader are unknown, and may decide
+ * @param needsOtherPartitions whether only the transaction's marker in another partition is missing
+ *     for a proof
  */
-public record Testimony(List<String> clauses, boolean isVetoed, boolean needsMetadata) {
-  public static final Testimony NONE = new Testimony(List.of(), false, false);
+public record Testimony(
+    List<String> clauses, boolean isVetoed, boolean needsMetadata, boolean needsOtherPartitions) {
+  public static final Testimony NONE = new Testimony(List.of(), false, false, false);
 
   /** Sentences, each after a space. */
   public String inWords() {
@@ -22,6 +25,9 @@ public record Testimony(List<String> clauses, boolean isVetoed, boolean needsMet
                 + ".")
         + (needsMetadata
             ? " The metadata log may decide. Give whole log dirs, or add --bootstrap-controller for a running cluster."
+            : "")
+        + (needsOtherPartitions
+            ? " The transaction's other partitions may decide. Give whole log dirs, or select the whole topic with --topic. Of a running cluster, only other partitions of up to 64 KiB are searched."
             : "");
   }
 

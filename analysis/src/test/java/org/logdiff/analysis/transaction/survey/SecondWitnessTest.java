@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.survey;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.analysis.transaction.survey.WrittenBroker.PRODUCER;
 import static org.logdiff.format.internal.TransactionStatus.COMPLETE_COMMIT;
@@ -119,6 +120,14 @@ class SecondWitnessTest {
         List.of("COMPLETE_COMMIT", "in foo-1 end with the COMMIT", "--bootstrap-controller")) {
       assertTrue(report.toString().contains(evidence), evidence);
     }
+  }
+
+  @Test
+  void afterCompactionTheAnswerAsksForOtherPartitionsThatItLacks() throws IOException {
+    ComparisonReport alone = compare(compacted(true).beside(null).outage(30, 200));
+    assertLeftToOwner(alone);
+    assertTrue(alone.toString().contains("with --topic"));
+    assertFalse(compare(compacted(false).outage(30, 200)).toString().contains("with --topic"));
   }
 
   private static WrittenBroker compacted(boolean isCommittedElsewhere) {
