@@ -177,23 +177,15 @@ public final class Planner {
                       action.type() == ClusterAction.ABORT_TRANSACTION
                           && action.phase() == Phase.DECIDE);
       Phase before = isAbortUrgent ? Phase.KEEP_STOPPED : Phase.DECIDE;
-      sorted.replaceAll(
-          action ->
-              action.type() == Note.LIST_TRANSACTIONS
-                  ? new Action(action.type(), before, action.broker(), action.targets())
-                  : action);
+      moveTo(before, Note.LIST_TRANSACTIONS, sorted);
+    }
+    // A job is restored, and its transaction awaited, once its producer may write again.
+    if (sorted.stream().anyMatch(action -> action.type() == Note.HOLD_PRODUCER)) {
+      moveTo(Phase.DECIDE, Note.WAIT_FOR_TRANSACTION, sorted);
     }
     // No coordinator answers before the brokers run.
     if (sorted.stream().anyMatch(action -> action.type() == Note.START_LEADERS_FIRST)) {
-      sorted.replaceAll(
-          action ->
-              action.type() == Note.ASK_COORDINATOR
-                  ? new Action(
-                      action.type(),
-                      Note.START_LEADERS_FIRST.phase(),
-                      action.broker(),
-                      action.targets())
-                  : action);
+      moveTo(Note.START_LEADERS_FIRST.phase(), Note.ASK_COORDINATOR, sorted);
     }
     sorted.sort(
         Comparator.comparing(Action::phase)
@@ -217,6 +209,14 @@ public final class Planner {
       i += together.size();
     }
     return new Plan(steps);
+  }
+
+  private static void moveTo(Phase phase, ActionType type, List<Action> actions) {
+    actions.replaceAll(
+        action ->
+            action.type() == type
+                ? new Action(type, phase, action.broker(), action.targets())
+                : action);
   }
 
   /** A transaction that waits for the ISR is no reason to start a broker before its repair. */

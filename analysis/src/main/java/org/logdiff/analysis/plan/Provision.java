@@ -57,7 +57,7 @@ public enum Provision {
    */
   SAVE_REPLACED_VALUES(Note.SAVE_WRONG_OUTCOMES),
   CORRECT_COMMITTED_OFFSETS(Note.CORRECT_WRONG_OUTCOMES),
-  RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION),
+  RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION, Note.FIND_OUTCOME),
   /** The plan has no step that waits for the running transaction, whose timeout may be ahead. */
   RESTORE_JOB_MEANWHILE(Note.SAVE_OPEN_RECORDS),
   /** No timeout is ahead that the report could name. */
@@ -216,7 +216,10 @@ public enum Provision {
               .and(partition(Provision::mayBeCompacted));
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case RESTORE_JOB_BEFORE_TIMEOUT ->
-          target -> target.details().anyMatch(each -> each.timeout() != null);
+          target ->
+              target
+                  .details()
+                  .anyMatch(each -> each.timeout() != null && !each.timeout().hasPassed());
       case ADD_METADATA_LOG ->
           target -> target.details().anyMatch(each -> each.has(Detail.Fact.METADATA_MAY_DECIDE));
       case ADD_CONTROLLERS ->

@@ -55,10 +55,15 @@ public record OpenOnAll(
   private static final String NEVER =
       "read_committed consumers are stuck, and waiting does not help";
 
+  /** Healthy producers use half of a short timeout, and nobody can act within the other half. */
+  private static final long LEAST_WARNED_AGE_MS = 120_000;
+
   /**
+   * For the first such transaction, and for each later one whose timeout will discard records.
+   *
    * @param notes takes the doubt about a transaction that gets no finding
    */
-  Optional<Finding> finding(List<NotExamined> notes) throws IOException {
+  List<Finding> findings(List<NotExamined> notes) throws IOException {
     Replica longest =
         Collections.max(context.replicas(), Comparator.comparingLong(Replica::logEndOffset));
     noteDeleted(context.replicas().indexOf(longest), notes);
@@ -70,10 +75,10 @@ public record OpenOnAll(
             .sorted(Comparator.comparingLong(r -> -context.replicas().get(r).logEndOffset()))
             .toList();
     if (offset >= longest.logEndOffset() || holders.isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
     // A transaction that runs can hide one that hangs behind it.
-    Optional<Finding> finding = Optional.empty();
+    List<Finding> findings = new ArrayList<>();
     for (OpenAtLogEnd transaction : open.openOn(holders.get(0))) {
       if (isLost(transaction.producerId(), 0)) {
         break;
@@ -82,30 +87,26 @@ public record OpenOnAll(
           && !open.isOpenOnAll(transaction)) {
         continue;
       }
-      if (finding.isEmpty()) {
-        finding = finding(transaction, offset, holders, longest, notes);
+      OutlookSource.Answer answer = answer(transaction, holders);
+      if (findings.isEmpty() || answer.outlook().losesRecordsAtTimeout()) {
+        finding(transaction, answer, offset, holders, longest, notes).ifPresent(findings::add);
       } else {
-        OpenDataNotes.joined(
-                context.partition(),
-                answer(transaction, holders).outlook(),
-                transactions.lostOnAll())
+        OpenDataNotes.joined(context.partition(), answer.outlook(), transactions.lostOnAll())
             .ifPresent(notes::add);
       }
     }
-    return finding;
+    return findings;
   }
 
   private Optional<Finding> finding(
       OpenAtLogEnd transaction,
+      OutlookSource.Answer answer,
       long offset,
       List<Integer> holders,
       Replica longest,
       List<NotExamined> notes)
       throws IOException {
-
     boolean isPassed = open.isPassedAndOpenOnAll(transaction);
-    OutlookSource.Answer answer = answer(transaction, holders);
-
     Outlook outlook = answer.outlook();
     OpenData data = outlook.data();
     if (!outlook.lostOnAll().isEmpty()) {
@@ -315,8 +316,14 @@ public record OpenOnAll(
         .toList();
   }
 
+  /** The warning has to come before the timeout, which by default is 15 minutes at the most. */
   private static boolean isLong(Outlook outlook) {
-    return outlook.ageMs() != null && outlook.ageMs() > InheritedLosses.LONGEST_TRANSACTION_MS;
+    long warnedAgeMs =
+        outlook.isCurrent() && outlook.losesRecordsAtTimeout()
+            ? Math.max(LEAST_WARNED_AGE_MS, outlook.timeoutMs() / 2)
+            : Long.MAX_VALUE;
+    return outlook.ageMs() != null
+        && outlook.ageMs() > Math.min(warnedAgeMs, InheritedLosses.LONGEST_TRANSACTION_MS);
   }
 
   /**

@@ -278,10 +278,15 @@ public final class PartitionFindings {
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    new OpenOnAll(
-            context, transactions, open, survey.events, survey.firstBatchOffset, request.outlooks())
-        .finding(notes)
-        .ifPresent(findings::add);
+    findings.addAll(
+        new OpenOnAll(
+                context,
+                transactions,
+                open,
+                survey.events,
+                survey.firstBatchOffset,
+                request.outlooks())
+            .findings(notes));
     addMissingSegments(findings);
     return LazyList.concat(
         List.of(

@@ -287,6 +287,9 @@ record TransactionWords(Subject subject) {
                 + "; do not abort it before"
                 + (subject.has(Provision.KEEP_PRODUCER_RUNNING)
                     ? ", and do not restart its producer yet"
+                    : "")
+                + (subject.has(Provision.RESTORE_JOB_BEFORE_TIMEOUT)
+                    ? ". But restore a stopped Flink job before the timeout, which commits its checkpoint's records"
                     : ""))
         .sayIf(
             subject.has(Provision.ADD_METADATA_LOG),

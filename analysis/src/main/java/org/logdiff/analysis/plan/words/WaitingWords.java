@@ -17,11 +17,18 @@ record WaitingWords(Subject subject) {
                         ? " now, because after their timeout the coordinator discards them as soon as it can"
                         : " now, because the abort at the timeout discards them")
                 + (subject.has(Provision.RESTORE_JOB_MEANWHILE)
-                    ? ". Restore a stopped Flink job before the timeout, unless a step below concerns it"
+                    ? ". Restore a stopped Flink job before the timeout, but first follow any step below that concerns it"
                     : ""))
         .say(
             "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect repeat a transaction that they had not committed, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
             new TransactionWords(subject).exports())
+        .sayIf(
+            !subject.has(Provision.EXPORT_FROM_CLUSTER) && subject.targets().size() > 1,
+            "Take the log dir of "
+                + subject.ofEach(each -> Subject.withId(each.replicaOrFirst().broker()))
+                + ".")
+        .say(
+            "The timeout also runs while the brokers are stopped. If it has passed, the abort follows seconds after their start.")
         .say(
             "Each file has the records of one producer from the first open offset on. If the transaction has ended in the meantime, the producer's later records follow, and must not be sent again.")
         .sayIf(

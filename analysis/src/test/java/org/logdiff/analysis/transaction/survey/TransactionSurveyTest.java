@@ -963,6 +963,83 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void theComparisonWarnsWhileThereIsTimeToRestoreAJob() throws IOException {
+    for (int timeoutMinutes : List.of(1, 3, 15, 60)) {
+      for (double share : List.of(0.1, 0.6, 0.9)) {
+        double ageSeconds = 60 * timeoutMinutes * share;
+        WrittenBroker broker =
+            new WrittenBroker()
+                .timeout(60_000 * timeoutMinutes)
+                .entry(ONGOING, 0, 10)
+                .data(0, 11)
+                .goesOn(10 + ageSeconds);
+        assertEquals(
+            share > 0.5 && ageSeconds > 120 ? WAIT : List.of(),
+            steps(Comparison.resultOf(compare(broker)).plan()),
+            ageSeconds + " s of " + timeoutMinutes + " min");
+      }
+    }
+  }
+
+  @Test
+  void aStuckTransactionHidesNoTimeoutBehindIt() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .timeout(3_600_000)
+            .marker(99, 1, 1, false)
+            .data(99, 0, 2, 1)
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .goesOn(HOUR / 2);
+    Action save = Comparison.resultOf(compare(broker)).plan().actions().get(0);
+    assertEquals(Note.SAVE_OPEN_RECORDS, save.type());
+    assertEquals(Map.of(PRODUCER, 2L), save.targets().get(0).startOffsetsByProducer());
+  }
+
+  @Test
+  void noStepWaitsForATimeoutBeforeALostMarkerIsWritten() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .protocol(2)
+            .timeout(3_600_000)
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .decided(true, 1, 15)
+            .outage(12, 20)
+            .entry(99, ONGOING, 0, 30)
+            .data(99, 0, 31, 1)
+            .goesOn(HOUR / 2)
+            .coordinatorGoesOn(HOUR / 2 + 60);
+    List<ActionType> order =
+        List.of(
+            Note.SAVE_OPEN_RECORDS, ClusterAction.COMMIT_TRANSACTION, Note.WAIT_FOR_TRANSACTION);
+    assertEquals(
+        order,
+        steps(Comparison.resultOf(compare(broker)).plan()).stream()
+            .filter(order::contains)
+            .toList());
+  }
+
+  @Test
+  void aDoubtAboutJoinedRecordsKeepsNoJobFromItsRestore() throws IOException {
+    WrittenBroker broker =
+        new WrittenBroker()
+            .compactedEntries(2)
+            .entry(ONGOING, 0, 10)
+            .data(0, 11)
+            .outage()
+            .goesOn(20)
+            .coordinatorGoesOn(66);
+    assertTrue(
+        OpenTransactionResults.of(EvidenceView.shared(), survey(broker, broker))
+            .plan()
+            .actions()
+            .stream()
+            .filter(each -> each.type() == Note.FIND_OUTCOME)
+            .anyMatch(each -> PlanWords.of(each).title().contains("restore a stopped Flink job")));
+  }
+
+  @Test
   void aCoordinatorThatIsLate() throws IOException {
     List<ActionType> check = List.of(Note.SAVE_OPEN_RECORDS, Note.CHECK_COORDINATOR);
     assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));

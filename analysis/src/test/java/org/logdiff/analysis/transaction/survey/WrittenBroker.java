@@ -252,8 +252,7 @@ final class WrittenBroker {
             seconds + 0.2);
   }
 
-  private WrittenBroker entry(
-      long producerId, TransactionStatus status, int epoch, double seconds) {
+  WrittenBroker entry(long producerId, TransactionStatus status, int epoch, double seconds) {
     boolean isEmpty = status == TransactionStatus.EMPTY;
     states.state(
         nextStateOffset++,
