@@ -50,7 +50,9 @@ record TransactionWords(Subject subject) {
           "If the producer has begun another transaction here in the meantime, the abort would hide its records too. "
               + subject.checks(LISTED_AS_HANGING),
           askCluster());
-      advice.say("Only if that plan has the same abort, run it at once.", aborts(others));
+      advice.say(
+          "If that run asks for --bootstrap-controller, repeat it with that option. Only if its plan has the same abort, run the abort at once.",
+          aborts(others));
     }
     if (!orphaned.isEmpty()) {
       advice.say(
@@ -350,7 +352,8 @@ record TransactionWords(Subject subject) {
         // One fetch serves all transactions of the partition.
         Command export =
             isFetched
-                ? andExportFetched(commands.remove(commands.size() - 1), target, sourceOf(target))
+                ? andExportFetched(
+                    commands.remove(commands.size() - 1), target.partition(), sourceOf(target))
                 : export(target);
         commands.add(
             export.and(
@@ -366,7 +369,7 @@ record TransactionWords(Subject subject) {
   /** The beginning of a command that exports records of a partition. */
   Command export(Target target) {
     return isFromCluster(target)
-        ? exportFromCluster(target, sourceOf(target))
+        ? exportFromCluster(target.partition(), sourceOf(target))
         : ClusterWords.export(target);
   }
 
@@ -382,17 +385,19 @@ record TransactionWords(Subject subject) {
     return target.replicaOrFirst().broker().nodeId();
   }
 
-  static Command exportFromCluster(Target target, int nodeId) {
+  /** collect fails if any replica is down, but keeps the replicas that it has fetched whole. */
+  static Command exportFromCluster(String partition, int nodeId) {
     Command fetch =
         Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
             .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
-            .and("-p " + Shell.word(target.partition()), "--to \"$copies\"");
-    return andExportFetched(fetch, target, nodeId);
+            .and("-p " + Shell.word(partition), "--to \"$copies\"")
+            .and("|| test -d \"$copies\"/" + Shell.word("broker-" + nodeId + "/" + partition));
+    return andExportFetched(fetch, partition, nodeId);
   }
 
-  private static Command andExportFetched(Command before, Target target, int nodeId) {
+  private static Command andExportFetched(Command before, String partition, int nodeId) {
     return before.and(
-        "&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + Shell.word(target.partition()));
+        "&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + Shell.word(partition));
   }
 
   private Command askCluster() {
