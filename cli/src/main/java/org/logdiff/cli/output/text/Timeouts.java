@@ -53,9 +53,14 @@ public final class Timeouts {
         + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
             ? " A commit exposes the older ones even if they were aborted."
             : "")
-        + (details.stream().anyMatch(Detail::waitsForCoordinator)
+        + (details.stream().anyMatch(Timeouts::isCoordinatorBlocked)
             ? " A coordinator can neither commit nor abort until its brokers are back."
             : "");
+  }
+
+  private static boolean isCoordinatorBlocked(Detail detail) {
+    return detail.waitsForCoordinator()
+        || (detail.timeout() != null && detail.has(Detail.Fact.COORDINATOR_MAY_BE_DOWN));
   }
 
   private static String abort(Collection<Timeout> timeouts, boolean mayBeMore) {

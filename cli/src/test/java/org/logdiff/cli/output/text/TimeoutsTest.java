@@ -27,9 +27,11 @@ class TimeoutsTest {
   @Test
   void theHeadlineSaysThatABlockedCoordinatorEndsNothing() {
     ShortIsr isr = new ShortIsr(0, List.of(1), List.of(2), 2, null);
-    assertTrue(
-        headline(Detail.NONE.withShortIsrs(List.of(isr)))
-            .endsWith("can neither commit nor abort until its brokers are back."));
+    for (Detail blocked :
+        List.of(Detail.NONE.withShortIsrs(List.of(isr)), Detail.of(Fact.COORDINATOR_MAY_BE_DOWN))) {
+      assertTrue(
+          headline(blocked).endsWith("can neither commit nor abort until its brokers are back."));
+    }
   }
 
   @Test
