@@ -68,6 +68,14 @@ public record ReplicaEnd(
         replica.leaderEpochs());
   }
 
+  /** Whether the log has a batch from one leader epoch on, and before another. */
+  boolean hasBatchBetween(int fromEpoch, int untilEpoch) {
+    return leaderEpochs.entries().stream()
+        .filter(each -> each.startOffset() < logEndOffset)
+        .flatMapToInt(each -> leaderEpochs.epochAt(each.startOffset()).stream())
+        .anyMatch(epoch -> fromEpoch <= epoch && epoch < untilEpoch);
+  }
+
   private static boolean hasBatchOf(long producerId, OffsetRange offsets, Replica replica) {
     BatchLocator locator = new BatchLocator();
     try {

@@ -141,7 +141,7 @@ record SecondWitnesses(UnmarkedData suspect) {
         || suspect.stretches().size() > 1
         || !suspect.last().isAtLogEnd()
         || suspect.last().hasGapAfter()
-        || suspect.followsUncleanElection()) {
+        || suspect.mayLackMarkerFromBeforeOutage()) {
       return Optional.empty();
     }
     return Optional.of(owners.get(1))

@@ -65,6 +65,24 @@ record UnmarkedData(
     return outages().stream().anyMatch(Outage::isUnclean);
   }
 
+  /**
+   * Whether an unclean election can have truncated a marker from before the first outage. It has
+   * not if the logs still have a batch from between that outage and the election.
+   */
+  boolean mayLackMarkerFromBeforeOutage() {
+    List<Outage> outages = outages();
+    return outages.stream()
+        .filter(Outage::isUnclean)
+        .anyMatch(
+            unclean ->
+                evidence.ends().stream()
+                    .noneMatch(
+                        end ->
+                            end.hasBatchBetween(
+                                outages.get(0).election().leaderEpoch(),
+                                unclean.election().leaderEpoch())));
+  }
+
   /** The leader epoch of the offset after the data, if a gap follows the data; otherwise -1. */
   int epochAfterData() {
     return evidence.ends().stream()

@@ -50,6 +50,7 @@ final class WrittenBroker {
   private final Map<Long, byte[]> snapshots = new HashMap<>();
   private WrittenBroker otherPartition;
   private double[] leaderlessSeconds;
+  private Double uncleanElectionSeconds;
   private long nextOffset;
   private long nextStateOffset;
   private long cleanedTo;
@@ -218,6 +219,12 @@ final class WrittenBroker {
     return outage().withMetadataLog();
   }
 
+  /** After the outage. */
+  WrittenBroker uncleanElection(double seconds) {
+    uncleanElectionSeconds = seconds;
+    return newLeader();
+  }
+
   /** The other one's batches are those of foo-1, which all later transactions add too. */
   WrittenBroker beside(WrittenBroker other) {
     otherPartition = other;
@@ -367,6 +374,18 @@ final class WrittenBroker {
               .setTopicId(new Uuid(1, 0))
               .setPartitionId(0)
               .setLeader(i == 0 ? -1 : nodeId),
+          0);
+    }
+    if (uncleanElectionSeconds != null) {
+      metadata.metadata(
+          offset++,
+          ms(uncleanElectionSeconds),
+          new PartitionChangeRecord()
+              .setTopicId(new Uuid(1, 0))
+              .setPartitionId(0)
+              .setLeader(nodeId + 1)
+              .setIsr(List.of(nodeId + 1))
+              .setLeaderRecoveryState((byte) 1),
           0);
     }
     if (!isrs.isEmpty()) {
