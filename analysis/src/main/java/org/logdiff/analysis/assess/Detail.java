@@ -111,6 +111,8 @@ public record Detail(
     COORDINATOR_MAY_BE_DOWN,
     /** The metadata log was not given, and its times without a leader may decide the outcome. */
     METADATA_MAY_DECIDE,
+    /** The transaction's other partitions were not read, and may decide the outcome. */
+    OTHER_PARTITIONS_MAY_DECIDE,
     /** The coordinator runs the open transaction, and is not late. */
     MAY_BE_RUNNING,
 

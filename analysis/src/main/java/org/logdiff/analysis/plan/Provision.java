@@ -71,6 +71,7 @@ public enum Provision {
   KEEP_PRODUCER_RUNNING(Note.FIND_OUTCOME),
   ADD_METADATA_LOG(Note.FIND_OUTCOME),
   ADD_CONTROLLERS(Note.FIND_OUTCOME),
+  ADD_OTHER_PARTITIONS(Note.FIND_OUTCOME),
   /** No coordinator is known to write the marker, and no earlier step saves the records. */
   SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
@@ -222,6 +223,9 @@ public enum Provision {
                   .anyMatch(each -> each.timeout() != null && !each.timeout().hasPassed());
       case ADD_METADATA_LOG ->
           target -> target.details().anyMatch(each -> each.has(Detail.Fact.METADATA_MAY_DECIDE));
+      case ADD_OTHER_PARTITIONS ->
+          target ->
+              target.details().anyMatch(each -> each.has(Detail.Fact.OTHER_PARTITIONS_MAY_DECIDE));
       case ADD_CONTROLLERS ->
           target ->
               target

@@ -27,7 +27,7 @@ record LostOnAllWords(Subject subject) {
             subject.isBrief()
                 ? "Keep the producer from writing to "
                     + subject.namedPartitions()
-                    + " until the repair ends; stop it only between two transactions"
+                    + " until the marker is written; stop it only between two transactions"
                 : "Keep the transaction's producer from writing to "
                     + subject.partitions()
                     + " until the lost marker is written. Stop it only between two transactions, because an abort can hide its committed records in other topics")

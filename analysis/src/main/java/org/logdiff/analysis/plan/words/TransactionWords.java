@@ -254,7 +254,7 @@ record TransactionWords(Subject subject) {
                   + firstOffsets()
                   + ".")
           .say(
-              "Stop the producer first, because the marker would also end a transaction that it is running. This page has both commands.",
+              "Stop the producer first, because the marker would also end a transaction that it is running, and start it again afterwards. This page has both commands.",
               Command.of("logdiff explain open-on-all-replicas"))
           .risk(
               "Neither marker can be undone. A wrong ABORT hides committed records, and a wrong COMMIT exposes aborted ones.");
@@ -285,13 +285,15 @@ record TransactionWords(Subject subject) {
                 + " was committed"
                 + (subject.has(Provision.ADD_CONTROLLERS)
                     ? ", first with --bootstrap-controller"
-                    : "")
+                    : subject.has(Provision.ADD_OTHER_PARTITIONS)
+                        ? ", first with the whole topic (--topic)"
+                        : "")
                 + "; do not abort it before"
                 + (subject.has(Provision.KEEP_PRODUCER_RUNNING)
                     ? ", and do not restart its producer yet"
                     : "")
                 + (subject.has(Provision.RESTORE_JOB_BEFORE_TIMEOUT)
-                    ? ". But restore a stopped Flink job before the timeout, which commits its checkpoint's records"
+                    ? ". A stopped Flink job is the exception: restore it before the timeout, because that commits its checkpoint's records"
                     : ""))
         .sayIf(
             subject.has(Provision.ADD_METADATA_LOG),

@@ -101,7 +101,7 @@ record WaitingWords(Subject subject) {
                 + " to end")
         .sayIf(
             hasTimeout,
-            "Restore the job from its latest checkpoint, because a start without that checkpoint aborts the transaction. If the timeout comes first, have the application's team send those saved records again that the job does not repeat.")
+            "Restore the job from its latest checkpoint, because a start without that checkpoint aborts the transaction. Restore it in time even if a lost marker of another transactional id is not written yet. If the timeout comes first, have the application's team send those saved records again that the job does not repeat.")
         .say(
             "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.")
         .build();

@@ -274,6 +274,7 @@ public record Outlook(
             .with(Fact.COORDINATOR_MAY_BE_DOWN, mayCoordinatorBeDown())
             .with(Fact.MAY_BEGIN_EARLIER, mayBeJoined || reason == Reason.BEGAN_EARLIER)
             .with(Fact.METADATA_MAY_DECIDE, testimony.needsMetadata())
+            .with(Fact.OTHER_PARTITIONS_MAY_DECIDE, testimony.needsOtherPartitions())
             .withTimeout(timeout().orElse(null))
             .withShortIsrs(shortIsrs);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);

@@ -22,6 +22,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /**
@@ -126,8 +127,19 @@ class SecondWitnessTest {
   void afterCompactionTheAnswerAsksForOtherPartitionsThatItLacks() throws IOException {
     ComparisonReport alone = compare(compacted(true).beside(null).outage(30, 200));
     assertLeftToOwner(alone);
-    assertTrue(alone.toString().contains("with --topic"));
+    assertTrue(
+        Comparison.resultOf(alone).plan().actions().stream()
+            .anyMatch(each -> PlanWords.of(each).title().contains("--topic")));
     assertFalse(compare(compacted(false).outage(30, 200)).toString().contains("with --topic"));
+  }
+
+  @Test
+  void aLaterUncleanElectionCountsOnlyIfItCanHaveTruncatedAnEarlierMarker() throws IOException {
+    WrittenBroker wentOn = compacted(true).outage(30, 200).goesOn(210).uncleanElection(250);
+    assertTrue(steps(compare(wentOn)).contains(ClusterAction.COMMIT_TRANSACTION));
+    List<ActionType> idle = steps(compare(compacted(true).outage(30, 200).uncleanElection(250)));
+    assertTrue(idle.contains(Note.FIND_OUTCOME), idle::toString);
+    assertFalse(idle.contains(ClusterAction.COMMIT_TRANSACTION));
   }
 
   private static WrittenBroker compacted(boolean isCommittedElsewhere) {

@@ -1036,7 +1036,8 @@ class TransactionSurveyTest {
             .actions()
             .stream()
             .filter(each -> each.type() == Note.FIND_OUTCOME)
-            .anyMatch(each -> PlanWords.of(each).title().contains("restore a stopped Flink job")));
+            .anyMatch(
+                each -> PlanWords.of(each).title().contains("restore it before the timeout")));
   }
 
   @Test

@@ -51,7 +51,7 @@ public final class Timeouts {
     }
     return abort(timeouts, details.stream().anyMatch(Detail::mayTimeOutUnseen))
         + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
-            ? " A commit exposes the older ones even if they were aborted."
+            ? " A commit exposes any older open records, even aborted ones."
             : "")
         + (details.stream().anyMatch(Timeouts::isCoordinatorBlocked)
             ? " A coordinator can neither commit nor abort until its brokers are back."

@@ -19,7 +19,7 @@ class TimeoutsTest {
     assertTrue(
         headline(joined)
             .endsWith(
-                "discards 3 records. A commit exposes the older ones even if they were aborted."));
+                "discards 3 records. A commit exposes any older open records, even aborted ones."));
     assertTrue(headline(joined.with(Fact.COMMITTED, true)).endsWith("discards 3 records."));
     assertTrue(headline(Detail.NONE).endsWith("discards 3 records."));
   }
@@ -60,7 +60,7 @@ class TimeoutsTest {
     assertTrue(
         Timeouts.ofFindings(PlacedFinding.of("foo-0", findings, null))
             .endsWith(
-                "at least 3 records. A commit exposes the older ones even if they were aborted."));
+                "at least 3 records. A commit exposes any older open records, even aborted ones."));
   }
 
   private static String headline(Detail detail) {
