@@ -63,6 +63,14 @@ record LostMarkerSection(List<LostMarker> lost) {
   }
 
   void render(Page page, int most) throws IOException {
+    render(page, most, false);
+  }
+
+  /**
+   * @param isOfCluster whether the comparison would have no other partitions than the selected
+   *     ones, although those can prove the outcome of a marker that all replicas lack
+   */
+  void render(Page page, int most, boolean isOfCluster) throws IOException {
     if (lost.isEmpty()) {
       return;
     }
@@ -94,6 +102,7 @@ record LostMarkerSection(List<LostMarker> lost) {
         Command.comparison()
             .and(
                 partitions.size() == 1
+                        && !(isOfCluster && lost.stream().anyMatch(LostMarker::isOnAllReplicas))
                     ? List.of("-p " + Shell.word(partitions.get(0)))
                     // Of a running cluster, the comparison otherwise fetches only the compacted
                     // topics.

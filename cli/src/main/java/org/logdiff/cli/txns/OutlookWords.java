@@ -68,7 +68,9 @@ final class OutlookWords {
         (outlook.hasTimedOut() ? "timed out at " : "times out at ")
             + Times.readable(outlook.abortsAtMs());
     if (!outlook.isCurrent()) {
-      return " The same producer has a later transaction here, which "
+      return (outlook.reason() == Outlook.Reason.BEGAN_EARLIER
+              ? " The producer's current transaction "
+              : " The same producer has a later transaction here, which ")
           + timesOut
           + ". Its marker releases the consumers, but gives these records its own outcome.";
     }

@@ -43,7 +43,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       title(report, filter, page);
     }
     if (report.partitions() > 0 && detail != Detail.QUIET) {
-      new LostMarkerSection(report.lostMarkers()).render(page, most);
+      new LostMarkerSection(report.lostMarkers()).render(page, most, report.isOfCluster());
       if (filter.open() || !filter.aborted()) {
         blocked(report, page);
         new PlanSection(page).render(result.plan(), detail);
