@@ -254,7 +254,7 @@ record TransactionWords(Subject subject) {
                   + firstOffsets()
                   + ".")
           .say(
-              "Stop the producer first, because the marker would also end a transaction that it is running, and start it again afterwards. This page has both commands.",
+              "Stop the producer first, because the marker would also end a transaction that it is running. After the marker, let the producer resume. This page has both commands.",
               Command.of("logdiff explain open-on-all-replicas"))
           .risk(
               "Neither marker can be undone. A wrong ABORT hides committed records, and a wrong COMMIT exposes aborted ones.");
