@@ -59,6 +59,7 @@ public final class CleaningReplay {
   private static final Set<Obstacle.Kind> BEYOND_SUPPOSITION =
       Set.of(
           Obstacle.Kind.CLEANER_DISABLED,
+          Obstacle.Kind.DAMAGED_BATCH,
           Obstacle.Kind.OPEN_TRANSACTION,
           Obstacle.Kind.COMPACTION_LAG,
           Obstacle.Kind.OFFSET_MAP_FULL);
@@ -201,14 +202,17 @@ public final class CleaningReplay {
 
   private List<CleaningReport.Reason> obstacles(
       Replica replica, LogState log, ReplicaConfig settings) throws IOException {
-    return new CleanerObstacles(replica, log, settings, request.atMs())
-        .all(Optional.of(passes.last())).stream()
-            .filter(each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind()))
-            .map(
-                each ->
-                    new CleaningReport.Reason(
-                        each.kind().id(), each.bytes(), each.why(), each.outlook()))
-            .toList();
+    CleanerObstacles cleaner = new CleanerObstacles(replica, log, settings, request.atMs());
+    if (passes.last().obstacle().isPresent()) {
+      cleaner.locateDamage();
+    }
+    return cleaner.all(Optional.of(passes.last())).stream()
+        .filter(each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind()))
+        .map(
+            each ->
+                new CleaningReport.Reason(
+                    each.kind().id(), each.bytes(), each.why(), each.outlook()))
+        .toList();
   }
 
   private ReplicaConfig settings(ReplicaChoice choice, Replica replica) {

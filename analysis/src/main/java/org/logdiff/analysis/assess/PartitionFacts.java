@@ -235,6 +235,21 @@ public record PartitionFacts(
         copies);
   }
 
+  /** Adds the topic's settings to the facts of a replica that was not compared. */
+  public PartitionFacts withSettings(List<ReplicaEvidence.Setting> settings) {
+    return new PartitionFacts(
+        partition,
+        topicId,
+        replicas,
+        placement,
+        findings,
+        knownFindings,
+        verdict,
+        new OfComparison(null, false, List.of(), Coverage.NONE, settings, Premises.NONE),
+        command,
+        copies);
+  }
+
   public PartitionFacts withNeeded(List<RecordAtRisk> records) {
     return with(new OfCommand(List.copyOf(records), command.aboutToStart(), command.open()));
   }

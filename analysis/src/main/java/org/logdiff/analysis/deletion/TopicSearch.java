@@ -116,11 +116,11 @@ final class TopicSearch {
                     (hasValue ? values : tombstones).add(key, partition.partition());
                     everyKey.accept(key);
                   });
-          walk(source, replica, scan);
+          boolean isReadable = walk(source, replica, scan);
           scan.finish();
           scans.put(source, scan);
           identify(source);
-          explain(scan, others(source, sources), obstacles);
+          explain(scan, isReadable, others(source, sources), obstacles);
         }
       } catch (IOException e) {
         unread(source, Unreadable.why(e));
@@ -200,11 +200,14 @@ final class TopicSearch {
     return replica;
   }
 
-  private void walk(ReplicaSource source, Replica replica, BatchWalk.Visitor visitor)
+  /** Returns whether every batch could be read. */
+  private boolean walk(ReplicaSource source, Replica replica, BatchWalk.Visitor visitor)
       throws IOException {
     if (!BatchWalk.walk(replica, 0, visitor)) {
       unread(source, "some batches cannot be read");
+      return false;
     }
+    return true;
   }
 
   private void unread(ReplicaSource source, String why) {
@@ -247,6 +250,7 @@ final class TopicSearch {
   /** A fetched replica has neither the broker's segments nor its cleaner's checkpoint. */
   private void explain(
       ReplicaScan scan,
+      boolean isReadable,
       List<OtherReplica> others,
       Map<Long, Map<String, Optional<Obstacle>>> obstacles)
       throws IOException {
@@ -264,6 +268,9 @@ final class TopicSearch {
     CleanerObstacles cleaner =
         new CleanerObstacles(
             replica, LogStateReader.read(replica, CleanerConfig.of(config), nowMs), config, nowMs);
+    if (!isReadable) {
+      cleaner.locateDamage();
+    }
     for (long offset : offsets) {
       obstacles
           .computeIfAbsent(offset, any -> new LinkedHashMap<>())

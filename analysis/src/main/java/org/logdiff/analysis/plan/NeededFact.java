@@ -249,6 +249,7 @@ public enum NeededFact {
       case ROLL_FOR_COMPACTION,
           WRITE_TO_ROLL,
           LOWER_DIRTY_RATIO,
+          LIMIT_COMPACTION_LAG,
           ENABLE_CLEANER,
           SPEED_UP_CLEANER,
           RAISE_RECORD_LIMIT ->

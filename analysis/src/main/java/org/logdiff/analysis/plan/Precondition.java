@@ -33,6 +33,8 @@ public enum Precondition {
   /** The node is an observer, or a majority of the voters runs without it. */
   QUORUM_RUNS_WITHOUT_NODE,
   COMPARISON_CLEAN,
+  /** On any replica that the action lets the cleaner or retention reach sooner. */
+  NO_DAMAGED_BATCH,
   /** The file of {@code --disputed-keys} has every key on which the replicas differ. */
   DISPUTED_VALUES_SAVED,
   /** The owners have said that none of the keys or entries that the plan names should exist. */

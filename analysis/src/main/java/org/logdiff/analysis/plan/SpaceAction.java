@@ -6,6 +6,7 @@ import static org.logdiff.analysis.plan.Precondition.RECORDS_NOT_NEEDED;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.Effect;
 
 /**
@@ -35,6 +36,7 @@ public enum SpaceAction implements ActionType {
   ROLL_FOR_COMPACTION(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
   WRITE_TO_ROLL(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
   LOWER_DIRTY_RATIO(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
+  LIMIT_COMPACTION_LAG(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
   DROP_COMPACTION_LAG(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR, RECORDS_NOT_NEEDED),
   ENLARGE_OFFSET_MAP(Phase.WRITE, Effect.CHANGES),
   ENABLE_CLEANER(Phase.WRITE, Effect.DESTROYS, ALL_REPLICAS_IN_ISR),
@@ -66,6 +68,24 @@ public enum SpaceAction implements ActionType {
 
   @Override
   public List<Precondition> preconditions() {
-    return preconditions;
+    return hastens() == Hastens.NOTHING
+        ? preconditions
+        : Stream.concat(preconditions.stream(), Stream.of(Precondition.NO_DAMAGED_BATCH)).toList();
+  }
+
+  /** The logs that compaction or retention reaches sooner because of an action. */
+  public enum Hastens {
+    NOTHING,
+    ITS_TOPICS,
+    WHOLE_BROKER
+  }
+
+  public Hastens hastens() {
+    return switch (this) {
+      case ENABLE_CLEANER, SPEED_UP_CLEANER, ENLARGE_OFFSET_MAP, RESTART_FOR_RETENTION ->
+          Hastens.WHOLE_BROKER;
+      case LIMIT_LOCAL_BYTES -> Hastens.ITS_TOPICS;
+      default -> effect == Effect.DESTROYS ? Hastens.ITS_TOPICS : Hastens.NOTHING;
+    };
   }
 }

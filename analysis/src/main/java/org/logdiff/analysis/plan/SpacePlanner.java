@@ -14,6 +14,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -44,6 +45,7 @@ public final class SpacePlanner {
           SpaceAction.ENLARGE_VOLUME_IF_FULL,
           SpaceAction.MAKE_ROOM,
           SpaceAction.ENLARGE_VOLUME,
+          SpaceAction.CHECK_DAMAGE,
           SpaceAction.GIVE_SETTINGS);
 
   /** Faults whose repair deletes only records that have expired. */
@@ -59,6 +61,7 @@ public final class SpacePlanner {
    * @param directory its name, or {@link Assessment#LOG_DIR}
    * @param files relative to the log dir
    * @param findings that {@code start} will make because of this action
+   * @param settings of its topic
    */
   public record Need(
       ActionType type,
@@ -66,9 +69,10 @@ public final class SpacePlanner {
       Path logDir,
       List<String> files,
       Relief relief,
-      List<Finding> findings) {
+      List<Finding> findings,
+      List<ReplicaEvidence.Setting> settings) {
     public Need(ActionType type, String directory, Path logDir, List<String> files, Relief relief) {
-      this(type, directory, logDir, files, relief, List.of());
+      this(type, directory, logDir, files, relief, List.of(), List.of());
     }
 
     private String topic() {
@@ -105,8 +109,9 @@ public final class SpacePlanner {
                 new Action(type, phaseOf(type, makesRoom), broker, List.copyOf(all.values()))));
     actions.sort(
         Comparator.comparingInt(SpacePlanner::rank).thenComparingLong(action -> -bytes(action)));
-    return new Plan(
-        actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList());
+    return DamageGuard.appliedTo(
+        new Plan(
+            actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList()));
   }
 
   private static Phase phaseOf(ActionType type, boolean makesRoom) {
@@ -124,12 +129,13 @@ public final class SpacePlanner {
     Assessment assessment =
         Assessment.of(
             PartitionFacts.ofDirectory(
-                SlimCopies.of(view),
-                need.directory(),
-                broker,
-                directory,
-                List.of(),
-                Placement.UNKNOWN));
+                    SlimCopies.of(view),
+                    need.directory(),
+                    broker,
+                    directory,
+                    List.of(),
+                    Placement.UNKNOWN)
+                .withSettings(need.settings()));
     return new Target(
         assessment,
         assessment.replicas().get(0),
@@ -146,6 +152,8 @@ public final class SpacePlanner {
     } else if (action.preconditions().contains(Precondition.RECORDS_NOT_NEEDED)
         && !OVERDUE.contains(action.type())) {
       return 2;
+    } else if (action.type() == SpaceAction.LIMIT_COMPACTION_LAG) {
+      return 3;
     }
     return TUNING.contains(action.type()) ? 1 : 0;
   }

@@ -16,6 +16,7 @@ import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpacePlanner;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
 import org.logdiff.format.TopicPartition;
@@ -37,6 +38,9 @@ final class Account {
 
   /** The expired records in the movable files that the broker still serves. */
   Relief expired = Relief.of(0);
+
+  /** The compaction lags, which a pause has to restore. */
+  List<ReplicaEvidence.Setting> lags = List.of();
 
   List<String> unknownFiles = List.of();
   long bytes;
@@ -86,7 +90,8 @@ final class Account {
             logDir,
             files.stream().map(file -> logDir.relativize(file).toString()).toList(),
             relief,
-            findings));
+            findings,
+            lags));
   }
 
   Path logDir() {

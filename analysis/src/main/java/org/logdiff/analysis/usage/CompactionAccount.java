@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.analysis.cleaner.CleanedOutput;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.CleanerProfile;
@@ -26,11 +28,15 @@ import org.logdiff.analysis.cleaner.obstacle.OtherReplica;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.cleaner.obstacle.SegmentRoll;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.usage.DirectoryUsage.Records;
 import org.logdiff.format.message.InternalTopic;
@@ -66,6 +72,17 @@ final class CompactionAccount {
     this.log = log;
     this.config = config;
     this.atMs = atMs;
+    account.lags =
+        Stream.of(ConfigKey.MIN_COMPACTION_LAG_MS, ConfigKey.MAX_COMPACTION_LAG_MS)
+            .map(config::value)
+            .map(
+                lag ->
+                    new ReplicaEvidence.Setting(
+                        lag.key().kafkaName(),
+                        lag.text(),
+                        lag.from(),
+                        lag.origin() == ConfigOrigin.TOPIC))
+            .toList();
   }
 
   /** Whether the cleaner has been through all closed segments, so that no replay is needed. */
@@ -108,6 +125,9 @@ final class CompactionAccount {
               new CleanerReplay(cleaner, profile, bytesRead)
                   .pass(state, atMs, PassListener.NOBODY, CleanedOutput.NOWHERE));
       records = census.take(state, cleaner, profile, atMs, next.get(), bytesRead);
+      if (records.map(Records::isLowerBound).orElse(true)) {
+        obstacles.locateDamage();
+      }
     }
     boolean isStopped = false;
     for (Obstacle obstacle : obstacles.all(next, others)) {
@@ -153,10 +173,7 @@ final class CompactionAccount {
     if (!account.add(obstacle)) {
       return;
     }
-    Relief relief =
-        records
-            .map(read -> Relief.of(read.supersededBytes()).deleting(-1, read.superseded(), 0))
-            .orElse(Relief.atMost(obstacle.bytes()));
+    Relief relief = relief(records, obstacle.bytes());
     boolean mayHelp = records.map(read -> read.supersededBytes() > 0).orElse(true);
     switch (obstacle.kind()) {
       case OPEN_TRANSACTION -> account.need(Note.LIST_TRANSACTIONS, relief);
@@ -212,6 +229,45 @@ final class CompactionAccount {
       }
       default -> throw new IllegalArgumentException(obstacle.kind().id());
     }
+  }
+
+  /**
+   * A few deleted values free too little for any other step, and can wait for the dirty ratio for
+   * ever. Nearly every compacted log has such values, so the step is only for somebody who asks
+   * about this one.
+   */
+  void offerDeadline(PartitionSelection asked) {
+    DirectoryUsage usage = account.usage();
+    Compaction state = usage.compaction().orElseThrow();
+    long lagMs = Math.max(DAY_MS, config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS));
+    boolean waits =
+        asked.partitions().isEmpty()
+            ? !asked.takesAll() && usage.obstacle(Kind.DIRTY_RATIO).isPresent()
+            : state.nextPassMs().isEmpty() || log.sizeBytes(log.active()) > 0;
+    if (waits
+        && state.uncompactedBytes() > 0
+        && usage.obstacles().stream()
+            .noneMatch(
+                each ->
+                    NO_PASS_IN_SIGHT.contains(each.kind()) || each.kind() == Kind.OPEN_TRANSACTION)
+        && state
+            .records()
+            .map(read -> read.supersededBytes() > read.nextPassFreesBytes())
+            .orElse(true)
+        && lagMs < config.longValue(ConfigKey.MAX_COMPACTION_LAG_MS)
+        && !KafkaCommands.isPause(CompactionPause.MIN_LAG, Long.toString(lagMs))
+        && account.partition.flatMap(each -> InternalTopic.of(each.topic())).isEmpty()) {
+      account.need(
+          SpaceAction.LIMIT_COMPACTION_LAG,
+          relief(state.records(), state.uncompactedBytes())
+              .setting(ConfigKey.MAX_COMPACTION_LAG_MS, lagMs));
+    }
+  }
+
+  private static Relief relief(Optional<Records> records, long unreadBytes) {
+    return records
+        .map(read -> Relief.of(read.supersededBytes()).deleting(-1, read.superseded(), 0))
+        .orElse(Relief.atMost(unreadBytes));
   }
 
   private static Relief withDefault(Relief relief, Obstacle obstacle) {

@@ -284,6 +284,7 @@ final class PartitionAccounts {
         && compaction.isCleanUpToActive(
             LogDir.entry(place.logDir().cleanerOffsets(), place.name().partition()))) {
       compaction.enterClean();
+      compaction.offerDeadline(survey.request().selection());
       return;
     }
     try (Replica replica = open(place)) {
@@ -300,6 +301,7 @@ final class PartitionAccounts {
           census,
           survey.progressOf(account.name, log.bytes()));
     }
+    compaction.offerDeadline(survey.request().selection());
     for (int s = 0; census != null && s < log.count(); s++) {
       account.excessBytes +=
           Math.min(

@@ -63,6 +63,16 @@ public final class CleaningRenderer {
                 .formatted(Symptom.in(partition, Symptom.STUCK).words()),
             Command.of("logdiff txns", Command.DIRS, "-p " + Shell.word(partition)));
       }
+      if (has(report, Obstacle.Kind.DAMAGED_BATCH)) {
+        page.offer(
+            INDENT,
+            "For the plan of the repair, run:",
+            Command.of(
+                "logdiff check",
+                Command.DIRS,
+                "-p " + Shell.word(report.partition().orElseThrow()),
+                "--plan"));
+      }
       if (detail == Detail.VERBOSE) {
         replica(report, page);
         assumptions(report, page);
@@ -205,7 +215,7 @@ public final class CleaningRenderer {
           INDENT,
           (pass.isRecordTooLarge()
                   ? "The pass fails, and the broker marks the partition as uncleanable: "
-                  : "The pass cannot be simulated, and a broker may stop cleaning this partition here: ")
+                  : "The pass cannot be simulated beyond this point: ")
               + pass.obstacle().get());
       return;
     }

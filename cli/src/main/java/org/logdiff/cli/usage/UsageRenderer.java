@@ -216,7 +216,7 @@ public final class UsageRenderer {
   private void reasons() throws IOException {
     List<Reason> all = report.reasons();
     List<Reason> shown =
-        isVerbose()
+        isVerbose() || all.size() == 1
             ? all
             : all.stream().filter(this::isWorthTheScreen).limit(layout.reasons()).toList();
     page.blank();

@@ -200,8 +200,7 @@ public final class UsageWords {
     } else if (report.topics().stream().allMatch(Topic::isExcessKnown)) {
       why = "the topics' settings keep all of these records";
     } else {
-      why =
-          "nothing has expired, and the settings and batch headers show no obstacle to compaction";
+      why = "nothing has expired, and the cleaner waits only as the settings tell it to";
       unread =
           " The records of compacted topics were not "
               + (report.isDeep() ? "all read" : "read")
@@ -214,7 +213,16 @@ public final class UsageWords {
             + why
             + "."
             + unread
+            + (waitsForWrites()
+                ? " If deleted values must leave the disk, max.compaction.lag.ms limits their stay."
+                : "")
             + " For more room, enlarge the volume, move replicas to other disks or brokers, or lower the retention of a topic whose older records nobody needs.");
+  }
+
+  private boolean waitsForWrites() {
+    return report.directories().stream()
+        .flatMap(each -> each.compaction().stream())
+        .anyMatch(state -> state.uncompactedBytes() > 0 && state.nextPassMs().isEmpty());
   }
 
   /** As in "d0 holds 3 MiB (1 MiB could go): orders-0, ..."; empty if there is one log dir. */

@@ -41,6 +41,7 @@ public final class CleanerObstacles {
   private final CleanerReplay replay;
   private final CleaningRange range;
   private final long atMs;
+  private Optional<Obstacle> damage = Optional.empty();
 
   /**
    * Reads no records.
@@ -55,6 +56,20 @@ public final class CleanerObstacles {
     this.atMs = atMs;
     replay = new CleanerReplay(CleanerConfig.of(config), CleanerProfile.V4_4, bytes -> {});
     range = replay.range(log, atMs);
+  }
+
+  /**
+   * Reads the whole log, so that the answers name its damage even if no pass is due. It is for
+   * callers that have met an unreadable batch.
+   *
+   * @throws IOException if the medium fails
+   */
+  public void locateDamage() throws IOException {
+    damage =
+        LogDamage.firstIn(replica)
+            .map(
+                where ->
+                    new Obstacle(Kind.DAMAGED_BATCH, range.dirtyBytes(), where, LogDamage.OUTLOOK));
   }
 
   public CleaningRange range() {
@@ -78,6 +93,7 @@ public final class CleanerObstacles {
     if (range.choice() == CleaningRange.Choice.NOT_COMPACTED) {
       return found;
     }
+    damage.ifPresent(found::add);
     Optional<Obstacle> disabled =
         CleanerSettings.disabled(
             config, closedBytesFrom(range.firstDirtyOffset()) + active().sizeBytes());
@@ -86,7 +102,7 @@ public final class CleanerObstacles {
     if (disabled.isPresent()) {
       return found;
     }
-    if (range.choice().isPass()) {
+    if (range.choice().isPass() && damage.isEmpty()) {
       whyNotMade(next, others).ifPresent(found::add);
       next.filter(PassResult::isMapFull).map(this::mapFull).ifPresent(found::add);
     }
@@ -247,7 +263,7 @@ public final class CleanerObstacles {
 
   private Optional<Obstacle> stopped(Optional<PassResult> next) throws IOException {
     long bytes = range.dirtyBytes();
-    String untilRebuilt = "Nothing is compacted while the damage is there.";
+
     Optional<String> refusal = next.flatMap(PassResult::obstacle);
     if (next.filter(PassResult::isRecordTooLarge).isPresent()) {
       return Optional.of(
@@ -266,7 +282,7 @@ public final class CleanerObstacles {
               "The cleaner marks the partition as uncleanable if it cannot read "
                   + refusal.get()
                   + ".",
-              untilRebuilt));
+              "Nothing is compacted after such a failure."));
     }
     Optional<DuePass> due = DuePass.missed(replica, 0, config, new Times());
     if (due.isEmpty()) {
@@ -294,7 +310,7 @@ public final class CleanerObstacles {
               isDamaged ? Kind.DAMAGED_BATCH : Kind.OVERSIZED_BATCH,
               bytes,
               missed + "; " + batch.get().observation() + ".",
-              isDamaged ? untilRebuilt : "From Kafka 2.0 on the cleaner takes such a batch.",
+              isDamaged ? LogDamage.OUTLOOK : "From Kafka 2.0 on the cleaner takes such a batch.",
               due.get().setting());
     }
     return Optional.of(found.at(range.firstDirtyOffset()));

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan.words;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.plan.Nodes;
@@ -62,6 +63,15 @@ public record Advice(
     all.set(
         index, new Instruction(sentences + " " + own.text, own.commands, own.hosts, own.logDir));
     return new Advice(title, all, risk, spelledOut);
+  }
+
+  /** The same advice, with another instruction before all of its own. */
+  Advice after(Instruction first) {
+    List<Instruction> all = new ArrayList<>(instructions);
+    all.add(0, first);
+    Map<Operation.Type, Integer> moved = new HashMap<>(spelledOut);
+    moved.replaceAll((type, index) -> index + 1);
+    return new Advice(title, all, risk, moved);
   }
 
   /** The same advice, with a remark at the end of its title. */

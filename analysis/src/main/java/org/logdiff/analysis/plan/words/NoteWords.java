@@ -239,7 +239,7 @@ record NoteWords(Subject subject) {
       case CHECK_CLEANER ->
           note(
               "Find out why the cleaner of " + broker + " has stopped",
-              "Look for \"uncleanable\" in the broker's log, and whether log.cleaner.enable is false there. Restart the broker if its cleaner thread has died.");
+              "Look for \"uncleanable\" in the broker's log, and whether log.cleaner.enable is false there. Restart the broker if its cleaner thread has died. Before that, run logdiff check on its log dirs and repair any damaged batch, which a pass could hide.");
       case RAISE_MAX_MESSAGE_BYTES ->
           note(
               "If "

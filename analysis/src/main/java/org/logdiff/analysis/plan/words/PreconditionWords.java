@@ -71,6 +71,7 @@ final class PreconditionWords {
       case ASKED_KEYS_DELETED -> "none of the named groups and transactional ids is in use";
       case KEYS_DECIDED -> "every saved key is decided";
       case SOURCE_HAS_DECIDED_KEYS -> "the leader has every saved key as it was decided";
+      case NO_DAMAGED_BATCH -> "logdiff check finds no damaged batch";
       case COMPARISON_CLEAN -> "a new comparison finds nothing";
     };
   }

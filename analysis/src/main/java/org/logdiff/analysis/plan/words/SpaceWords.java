@@ -8,6 +8,7 @@ import static org.logdiff.analysis.plan.Provision.SET_LOCAL_RETENTION;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +48,38 @@ final class SpaceWords {
   }
 
   Advice of(SpaceAction type) {
+    Advice advice = ofType(type);
+    if (type.hastens() == SpaceAction.Hastens.NOTHING) {
+      return advice;
+    }
+    boolean isOfBroker = type.hastens() == SpaceAction.Hastens.WHOLE_BROKER;
+    Command check = Command.of("logdiff check", BrokerFiles.LOG_DIRS);
+    boolean isUnread = subject.targets().stream().anyMatch(target -> target.relief().isEstimate());
+    return advice
+        .remarking(isUnread ? ", once logdiff check finds no damage" : "")
+        .after(
+            new Advice.Instruction(
+                subject.checks(Precondition.NO_DAMAGED_BATCH)
+                    + " Compaction can hide damage, and retention deletes the intact copies too. Run this on "
+                    + (isOfBroker ? subject.broker() : "each broker that has a replica")
+                    + ", and repair any damage first:",
+                List.of(
+                    isOfBroker
+                        ? check
+                        : check.and(
+                            subject.topicNames().stream()
+                                .map(topic -> "-t " + Shell.word(topic))
+                                .toList()))));
+  }
+
+  /** The check for damage has an instruction of its own. */
+  private String otherChecks() {
+    return subject.checks(
+        EnumSet.complementOf(EnumSet.of(Precondition.NO_DAMAGED_BATCH))
+            .toArray(Precondition[]::new));
+  }
+
+  private Advice ofType(SpaceAction type) {
     String broker = subject.broker();
     String topics = subject.topics();
     return switch (type) {
@@ -148,7 +181,9 @@ final class SpaceWords {
           new AdviceBuilder(
                   "Get the plan for the damage in " + subject.partitions() + " from logdiff check")
               .say(
-                  "Compaction goes on once the replica is repaired and the broker has been restarted.",
+                  "Do not hasten compaction or retention of "
+                      + topics
+                      + " before the replica is repaired. A cleaner that has failed at the damage skips the partition until its broker is restarted.",
                   Command.of("logdiff check", BrokerFiles.LOG_DIRS, "--deep")
                       .andPartitions(subject.directories()))
               .build();
@@ -207,7 +242,7 @@ final class SpaceWords {
                       + subject.one("", "each of ")
                       + subject.partitions()
                       + compacts())
-              .say(subject.checks(Precondition.values()))
+              .say(otherChecks())
               .say(
                   "The active segment is due to roll, but only a write rolls it. Until then, the values that its records have replaced or deleted stay on the disk. The present value of any key will do, with a current timestamp.")
               .say(
@@ -217,6 +252,11 @@ final class SpaceWords {
           setting(
                   "Lower min.cleanable.dirty.ratio of " + topics + compacts(),
                   "The cleaner then rewrites these logs more often.")
+              .risk(SUPERSEDED_ONLY);
+      case LIMIT_COMPACTION_LAG ->
+          setting(
+                  "If deleted values must leave the disk, set max.compaction.lag.ms of " + topics,
+                  "The cleaner then takes a closed segment whose first record is older than that lag, whatever the dirty ratio is. A tombstone in the active segment also needs one more write after that time, which rolls the segment. Keep segment.jitter.ms well below the lag, or nearly every write rolls a segment.")
               .risk(SUPERSEDED_ONLY);
       case DROP_COMPACTION_LAG ->
           setting(
@@ -247,7 +287,7 @@ final class SpaceWords {
                       + broker
                       + ", and restart the broker"
                       + compacts())
-              .say(subject.checks(Precondition.values()))
+              .say(otherChecks())
               .say(
                   "Ask first why the cleaner was switched off, and compare the replicas: this broker may hold the last copy of a tombstone that another replica has missed.")
               .risk(
@@ -256,7 +296,7 @@ final class SpaceWords {
       case SPEED_UP_CLEANER ->
           new AdviceBuilder(
                   "Put " + settingNames() + " of " + broker + " back to the default" + compacts())
-              .say(subject.checks(Precondition.values()))
+              .say(otherChecks())
               .say(
                   "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
                   TOOLS.alterBrokerConfig(
@@ -345,7 +385,7 @@ final class SpaceWords {
     AdviceBuilder advice =
         new AdviceBuilder(
                 title + " (frees " + bytes() + "; deletes up to " + expiredRecords() + ")")
-            .say(subject.checks(Precondition.values()));
+            .say(otherChecks());
     remarks().forEach(advice::say);
     return advice;
   }
@@ -427,7 +467,7 @@ final class SpaceWords {
                 .computeIfAbsent(Relief.settingsFor(targets), none -> new ArrayList<>())
                 .add(topic));
     return new AdviceBuilder(title)
-        .say(subject.checks(Precondition.values()))
+        .say(otherChecks())
         .say(how)
         .say(
             "Change the " + (byTopic.size() == 1 ? "topic." : "topics."),

@@ -291,12 +291,20 @@ public final class AnswerWords {
     if (!clean.isEmpty()) {
       answer.detail("The value has been removed on " + Words.and(clean) + ".");
     }
-    answer
-        .advise(
-            "A consumer must apply tombstones, because compaction is never immediate. The key is deleted for one that does.")
-        .advise(
-            "If the value must leave the disk, run this on each broker that has the value. For DIR, give that broker's log dir:",
-            Command.of("logdiff usage DIR", partitionOption(), "--config server.properties"));
+    answer.advise(
+        "A consumer must apply tombstones, because compaction is never immediate. The key is deleted for one that does.");
+    if (obstacles.values().stream()
+        .flatMap(Optional::stream)
+        .anyMatch(each -> each.kind() == Obstacle.Kind.DAMAGED_BATCH)) {
+      answer.advise(
+          "Do not hasten compaction. Pause it, and repair the damage by this plan:",
+          Command.of("logdiff check", Command.DIRS, partitionOption(), "--plan"));
+    } else {
+      answer.advise(
+          "If the value must leave the disk, the topic needs a working cleaner and a short max.compaction.lag.ms. This prints the steps. For DIR, give the log dir of each broker that has the value:",
+          Command.of(
+              "logdiff usage DIR", partitionOption(), "--config server.properties", "--plan"));
+    }
     return summary
         + "the cleaner has not removed that value yet"
         + (clean.isEmpty() ? "" : " on " + Words.and(subject.deletedValueOn()))

@@ -14,6 +14,7 @@ import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.cleaner.fate.Fate;
 import org.logdiff.analysis.cleaner.fate.RecordType;
 import org.logdiff.analysis.cleaner.fate.Ruling;
+import org.logdiff.analysis.cleaner.obstacle.LogDamage;
 import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Row;
@@ -200,6 +201,9 @@ public record CleanerGrid(
       notes.add(
           CellWords.INFERRED
               + " Inferred: the files show only that the record is absent. A follower can also have fetched a log that its leader had already compacted.");
+    }
+    if (fates.contains(Fate.UNKNOWN)) {
+      notes.add("A log has a batch that cannot be read. " + LogDamage.OUTLOOK);
     }
     if (fates.contains(Fate.KEPT_AS_LATEST)) {
       notes.add("The forecasts assume that these keys are not written again.");

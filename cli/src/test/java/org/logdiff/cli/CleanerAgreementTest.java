@@ -1,0 +1,168 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.output.json.JsonTree;
+
+/** The commands that speak about the cleaner say the same of one log. */
+class CleanerAgreementTest {
+  private static final long DAY_MS = Duration.ofDays(1).toMillis();
+
+  @TempDir Path cluster;
+  private final long startMs = System.currentTimeMillis() - 10 * DAY_MS;
+  private final List<String> settings = new ArrayList<>(List.of("cleanup.policy=compact"));
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "min.cleanable.dirty.ratio=1",
+        "min.cleanable.dirty.ratio=0.5",
+        "log.cleaner.enable=false",
+        "log.cleaner.backoff.ms=86400000",
+        "retention.ms=1000"
+      })
+  void noStepHastensATopicWithDamageInAnySegment(String setting) throws IOException {
+    settings.add(setting);
+    write(1, "foo-1", 0);
+    for (int base : List.of(0, 2, 4)) {
+      write(1, "foo-0", 0);
+      damage(base);
+      List<String> steps = usage("--deep", "-t", "foo").get("plan").findValuesAsText("type");
+      assertEquals(
+          List.of("pause-compaction", "check-damage", "resume-compaction", "comparison-clean"),
+          steps);
+      says(run("usage", broker(1), "--deep"), "damaged from offset " + base);
+      says(run("clean", broker(1), "-p", "foo-0", "--suppose-pass"), "with a new checksum");
+    }
+  }
+
+  @Test
+  void keySendsDamageToCheck() throws IOException {
+    write(1, "foo-0", 0);
+    damage(4);
+    String said = run("key", "gone", broker(1));
+    says(said, "Do not hasten compaction");
+    assertFalse(said.contains("logdiff usage"), said);
+  }
+
+  @Test
+  void anIncompleteLastBatchIsNoDamage() throws IOException {
+    write(1, "foo-0", 0);
+    Files.write(
+        file(1, "foo-0", 4, "log"),
+        Arrays.copyOf(batch(6, 0, "late", "v"), 65),
+        StandardOpenOption.APPEND);
+    assertFalse(usage("--deep").findValuesAsText("id").contains("damaged-batch"));
+  }
+
+  @Test
+  void aDeletedValueGetsAStepThatBeginsWithACheck() throws IOException {
+    write(1, "foo-0", 0);
+    settings.add("min.cleanable.dirty.ratio=1");
+    JsonNode plan = usage("-p", "foo-0").get("plan");
+    says(plan.toString(), "max.compaction.lag.ms=86400000");
+    for (JsonNode step : plan.get("steps")) {
+      says(step.findValue("commands").toString(), "logdiff check");
+    }
+    assertFalse(usage().toString().contains("limit-compaction-lag"));
+    says(run("key", "gone", broker(1)), "max.compaction.lag.ms");
+  }
+
+  /** Three segments of a running broker. The key "gone" has a value at 0 and a tombstone at 3. */
+  private void write(int node, String partition, int dayOfLastWrite) throws IOException {
+    Files.createDirectories(broker(node).resolve(partition));
+    Files.writeString(
+        broker(node).resolve("meta.properties"), "version=1\ncluster.id=c\nnode.id=" + node + "\n");
+    Files.writeString(broker(node).resolve("cleaner-offset-checkpoint"), "0\n1\nfoo 0 0\n");
+    Files.writeString(broker(node).resolve(partition + "/leader-epoch-checkpoint"), "0\n1\n0 0\n");
+    for (int base : List.of(0, 2, 4)) {
+      Path log = file(node, partition, base, "log");
+      Files.write(log, batch(base, 0, base == 0 ? "gone" : "key-" + base, "v"));
+      Files.write(
+          log,
+          base == 2
+              ? batch(3, 0, "gone", null)
+              : batch(base + 1, base == 4 ? dayOfLastWrite : 0, "key-" + (base + 1), "v"),
+          StandardOpenOption.APPEND);
+      Files.write(file(node, partition, base, "index"), new byte[base == 4 ? 80 : 0]);
+      Files.write(
+          file(node, partition, base, "timeindex"),
+          base == 4
+              ? new byte[120]
+              : ByteBuffer.allocate(12).putLong(startMs + base + 1).putInt(1).array());
+    }
+  }
+
+  private byte[] batch(long offset, int day, String key, String value) {
+    ByteBuffer batch =
+        MemoryRecords.withRecords(
+                offset,
+                Compression.NONE,
+                0,
+                new SimpleRecord(
+                    startMs + day * DAY_MS + offset,
+                    key.getBytes(StandardCharsets.UTF_8),
+                    value == null ? null : value.getBytes(StandardCharsets.UTF_8)))
+            .buffer();
+    return Arrays.copyOf(batch.array(), batch.limit());
+  }
+
+  /** Flips a bit in the first key of a segment. */
+  private void damage(int base) throws IOException {
+    byte[] bytes = Files.readAllBytes(file(1, "foo-0", base, "log"));
+    bytes[67] ^= 1;
+    Files.write(file(1, "foo-0", base, "log"), bytes);
+  }
+
+  private Path file(int node, String partition, int base, String ending) {
+    return broker(node).resolve("%s/%020d.%s".formatted(partition, base, ending));
+  }
+
+  private Path broker(int node) {
+    return cluster.resolve("kafka" + node);
+  }
+
+  private JsonNode usage(String... options) throws IOException {
+    return JsonTree.read(
+        run(Stream.concat(Stream.of("usage", broker(1).toString(), "--json=-"), Stream.of(options))
+                .toArray())
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String run(Object... arguments) {
+    TestConsole test = TestConsole.pipe();
+    Program.run(
+        test.console,
+        Stream.concat(
+                Stream.of(arguments).map(Object::toString),
+                settings.stream().map(each -> "--config=" + each))
+            .toArray(String[]::new));
+    assertFalse(test.out().isEmpty(), test::err);
+    return test.out().replaceAll("\\s+", " ");
+  }
+
+  private static void says(String said, String words) {
+    assertTrue(said.contains(words), said);
+  }
+}
