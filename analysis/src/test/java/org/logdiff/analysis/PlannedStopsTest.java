@@ -19,9 +19,10 @@ import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.readiness.GivenCluster;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
@@ -53,14 +54,17 @@ class PlannedStopsTest {
               Progress.NONE);
 
       Action rebuild =
-          PlannedStops.addedTo(
-                  view, compared, brokers, GivenConfig.of(List.of("min.insync.replicas=" + minIsr)))
-              .plan()
-              .actionsAndAlternatives()
-              .stream()
-              .filter(each -> each.type() == ClusterAction.REBUILD_ON_DISK)
-              .findFirst()
-              .orElseThrow();
+          new GivenCluster(
+                  view,
+                  brokers,
+                  GivenConfig.of(List.of("min.insync.replicas=" + minIsr)),
+                  false,
+                  BrokerNames.STORED,
+                  life.aftermath().nowMs())
+              .complete(compared, Set.of(), Progress.NONE).plan().actionsAndAlternatives().stream()
+                  .filter(each -> each.type() == ClusterAction.REBUILD_ON_DISK)
+                  .findFirst()
+                  .orElseThrow();
 
       String text = PlanWords.of(rebuild).instructions().toString();
       assertEquals(isHarmed, text.contains("foo-0 will be below min.insync.replicas"), text);

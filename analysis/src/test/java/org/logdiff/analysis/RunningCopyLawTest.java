@@ -32,8 +32,8 @@ import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.readiness.MetadataVersions;
-import org.logdiff.analysis.readiness.PlannedStarts;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.readiness.StartRequest;
 import org.logdiff.analysis.readiness.Starts;
@@ -211,16 +211,12 @@ class RunningCopyLawTest {
     }
 
     Result<ComparisonReport> compare(EvidenceView view) {
-      return PlannedStarts.addedTo(
-          view, Comparison.result(view, request(), Progress.NONE), given(), Set.of());
+      return new GivenCluster(view, brokers, GivenConfig.NONE, false, BrokerNames.STORED, nowMs)
+          .complete(Comparison.result(view, request(), Progress.NONE), Set.of(), Progress.NONE);
     }
 
     private ComparisonRequest request() {
       return new ComparisonRequest(brokers, List.of(), List.of("foo"), 1, 64L << 20, 100);
-    }
-
-    private PlannedStarts.Given given() {
-      return new PlannedStarts.Given(brokers, GivenConfig.NONE, false, BrokerNames.STORED, nowMs);
     }
 
     Result<?> check(EvidenceView view) {

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
@@ -306,11 +307,31 @@ public final class Assessment {
     return facts.command().aboutToStart().stream().anyMatch(replica.broker()::isSame);
   }
 
+  /** Whether its broker runs, and nobody has asked about its start. */
+  public boolean isRunning(AssessedReplica replica) {
+    return !isAboutToStart(replica)
+        && switch (placement().presenceOf(replica.broker())) {
+          case RUNS -> true;
+          case PROBABLY_RUNS -> !isOutOfSync(replica) && !placement().isOffline();
+          case UNKNOWN, DOWN -> false;
+        };
+  }
+
   /**
-   * Whether its broker is stopped, or so far behind that it is treated so. A partition without a
-   * leader may need any of its replicas to get one.
+   * Whether its broker is down, and the partition does without it. A partition without a leader may
+   * need any of its replicas to get one. If the copy does not show whether the broker runs, a
+   * replica that is out of sync counts as stopped.
    */
   public boolean isStopped(AssessedReplica replica) {
+    boolean isDownBesideRunning =
+        !placement().isKnown()
+            && placement().presenceOf(replica.broker()) == Presence.DOWN
+            && replicas.stream().anyMatch(this::isRunning);
+    return isDownBesideRunning || (!isRunning(replica) && isOutOfSync(replica));
+  }
+
+  /** Whether it has yet to catch up with a leader, whether its broker runs or not. */
+  public boolean isOutOfSync(AssessedReplica replica) {
     return isAboutToStart(replica)
         || (placement().leader() >= 0 && placement().isOutOfIsr(replica.broker()))
         || allFindings.stream()

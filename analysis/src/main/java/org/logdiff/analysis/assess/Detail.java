@@ -222,6 +222,8 @@ public record Detail(
     ELECTED_WITH_EMPTY_DISK,
     /** The report does not list it: it was found by simulating a start that the plan has. */
     FOUND_FOR_PLAN,
+    /** It is about partitions that were not selected, and that no step of the plan harms. */
+    OUTSIDE_QUESTION,
     /** Of several directories of one partition, the first that is named was in use last. */
     FIRST_WAS_USED_LAST,
     /** The log dirs that were given for one broker name different node ids or cluster ids. */

@@ -159,7 +159,7 @@ public record KeyRepair(
                 each -> replica.name().equals(each.replica()) && KindMeaning.asksWhoIsCorrect(each))
             .toList();
     if (partition.disputes().stuck().contains(number)
-        || (!own.isEmpty() && partition.isStopped(replica))) {
+        || (!own.isEmpty() && (partition.isStopped(replica) || partition.isOutOfSync(replica)))) {
       return Need.REBUILD_FROM_OTHER;
     }
     if (partition.isInternal()) { // only Kafka writes there
@@ -201,7 +201,8 @@ public record KeyRepair(
             each ->
                 each.logEndOffset() != null
                     && each.logEndOffset() > lastDifference
-                    && !partition.isStopped(each))
+                    && !partition.isStopped(each)
+                    && !partition.isOutOfSync(each))
         .toList();
   }
 

@@ -12,6 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.BrokerCopy.Presence;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -33,6 +36,7 @@ import org.logdiff.format.TopicPartition;
  * @param isUnderStrimzi whether a KafkaTopic was given for the topic, or the brokers are Strimzi's
  * @param areAllStopped whether the log dirs of all compared replicas have the clean shutdown marker
  * @param forecast present if an election is in sight, and the logs were opened for it
+ * @param brokers by node id, what {@code BrokerCopies} says of the examined brokers
  */
 public record Placement(
     List<Integer> replicas,
@@ -46,7 +50,8 @@ public record Placement(
     boolean isUnderStrimzi,
     boolean areAllStopped,
     FollowerReads followerReads,
-    @JsonIgnore Optional<ElectionForecast> forecast) {
+    @JsonIgnore Optional<ElectionForecast> forecast,
+    @JsonIgnore Map<Integer, Presence> brokers) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
@@ -55,6 +60,7 @@ public record Placement(
     followerReads = Objects.requireNonNullElse(followerReads, FollowerReads.UNKNOWN);
     forecast =
         Objects.requireNonNullElse(forecast, Optional.empty()); // slim copies do not store it
+    brokers = brokers == null ? Map.of() : Map.copyOf(brokers);
   }
 
   /** Without a sign of Strimzi, or that the brokers are stopped. */
@@ -79,7 +85,8 @@ public record Placement(
         false,
         false,
         FollowerReads.UNKNOWN,
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 
   /**
@@ -104,7 +111,8 @@ public record Placement(
         true,
         areAllStopped,
         followerReads,
-        forecast);
+        forecast,
+        brokers);
   }
 
   public Placement withAllStopped(boolean areStopped) {
@@ -120,7 +128,8 @@ public record Placement(
         isUnderStrimzi,
         areStopped,
         followerReads,
-        forecast);
+        forecast,
+        brokers);
   }
 
   public Placement with(Optional<ElectionForecast> next) {
@@ -136,7 +145,8 @@ public record Placement(
         isUnderStrimzi,
         areAllStopped,
         followerReads,
-        next);
+        next,
+        brokers);
   }
 
   public Placement with(FollowerReads reads) {
@@ -152,7 +162,38 @@ public record Placement(
         isUnderStrimzi,
         areAllStopped,
         reads,
-        forecast);
+        forecast,
+        brokers);
+  }
+
+  /** Adds whether a broker runs, if its node id is known. */
+  public Placement with(Optional<Integer> nodeId, BrokerCopy copy) {
+    Map<Integer, Presence> known = new HashMap<>(brokers);
+    nodeId.ifPresent(node -> known.put(node, copy.presence()));
+    return new Placement(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        isUnderStrimzi,
+        areAllStopped,
+        followerReads,
+        forecast,
+        known);
+  }
+
+  /** Adds whether the brokers of these replicas run. */
+  public Placement withBrokersOf(List<Replica> examined) {
+    Placement placement =
+        withAllStopped(examined.stream().allMatch(each -> each.copy().wasStoppedCleanly()));
+    for (Replica replica : examined) {
+      placement = placement.with(replica.nodeId(), replica.copy());
+    }
+    return placement;
   }
 
   private static Placement latest(
@@ -245,7 +286,8 @@ public record Placement(
             isUnderStrimzi,
             areAllStopped,
             followerReads,
-            forecast);
+            forecast,
+            brokers);
   }
 
   /** By node id, when it left if that is known. */
@@ -316,6 +358,25 @@ public record Placement(
   /** False if that is not known. */
   public boolean isOutOfIsr(Broker broker) {
     return isKnown() && broker.nodeId() != null && !isr.contains(broker.nodeId());
+  }
+
+  /**
+   * Whether a broker runs. A weak sign of that counts if the metadata log would have shown the
+   * opposite. A broker that could be elected and is not, is down whatever its copy shows.
+   */
+  public Presence presenceOf(Broker broker) {
+    if (broker.nodeId() == null) {
+      return Presence.UNKNOWN;
+    }
+    if (awaitedLeaders().contains(broker.nodeId())) {
+      return Presence.DOWN;
+    }
+    Presence byCopy = brokers.getOrDefault(broker.nodeId(), Presence.UNKNOWN);
+    long down = brokers.values().stream().filter(Presence.DOWN::equals).count();
+    if (byCopy == Presence.UNKNOWN && !isKnown() && down >= Math.max(2, brokers.size() - 1)) {
+      return Presence.DOWN; // like the rest of the cluster
+    }
+    return byCopy == Presence.PROBABLY_RUNS && asOfMs != null ? Presence.RUNS : byCopy;
   }
 
   /** Whether consumers fetch from a broker now, as a follower in the ISR. */

@@ -210,9 +210,7 @@ public final class Checkup {
         notes.addAll(replica.notes());
         replica
             .checked()
-            .ifPresent(
-                checked ->
-                    partitions.add(planned(checked, replica.source().partition(), job.metadata())));
+            .ifPresent(checked -> partitions.add(planned(checked, replica.source(), job)));
         replica.checked().ifPresent(checked -> clusters.add(replica.source(), checked));
       }
       absentPartitions(job).ifPresent(notes::add);
@@ -357,15 +355,17 @@ public final class Checkup {
         logDir.name(), logDir.path(), ReleasedRecords.findings(result), nodeId);
   }
 
-  private CheckedPartition planned(
-      CheckedPartition checked, TopicPartition partition, ClusterMetadataLog metadata) {
+  private CheckedPartition planned(CheckedPartition checked, ReplicaSource source, BrokerJob job) {
     if (checked.replica() == null) {
       return checked;
     }
     Placement placement =
         checked.findings().isEmpty()
             ? checked.placement()
-            : Placement.of(partition, metadata, request.config());
+            : Placement.of(source.partition(), job.metadata(), request.config())
+                .with(
+                    source.logDir().nodeId(),
+                    job.coordinator().copies().settled(source).logDir().copy());
     PartitionResult result = resultOf(view, checked, placement);
     ofReplicas.add(result);
     return new CheckedPartition(

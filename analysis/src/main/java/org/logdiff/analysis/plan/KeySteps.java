@@ -90,7 +90,9 @@ final class KeySteps {
       assessment.replicas().stream()
           .filter(
               each ->
-                  (assessment.placement().isOutOfIsr(each.broker()) || assessment.isStopped(each))
+                  (assessment.placement().isOutOfIsr(each.broker())
+                          || assessment.isStopped(each)
+                          || assessment.isOutOfSync(each))
                       && !actions.has(ClusterAction.REBUILD_BY_REASSIGNMENT, each))
           .filter(
               each ->

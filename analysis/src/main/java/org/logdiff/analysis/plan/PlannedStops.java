@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.ClusterIsrs;
@@ -23,13 +24,10 @@ public final class PlannedStops {
   }
 
   /**
-   * @param directories as the command was given them
+   * @param isrs is asked only if the plan stops a broker
    */
-  public static <R> Result<R> addedTo(
-      EvidenceView view, Result<R> result, List<List<Path>> directories, GivenConfig given) {
-    return hasStop(result.plan())
-        ? result.knowing(ClusterIsrs.read(view, directories, given))
-        : result;
+  public static <R> Result<R> addedTo(Result<R> result, Supplier<ClusterIsrs> isrs) {
+    return hasStop(result.plan()) ? result.knowing(isrs.get()) : result;
   }
 
   /** The same for a plan that is part of a report. */

@@ -8,10 +8,13 @@ import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.PartitionFacts;
 
 /**
@@ -28,9 +31,43 @@ public final class WholeBrokerPlanner {
    * @param ofStarts what else goes wrong when the brokers start, each of one broker
    */
   static Plan of(Plan own, List<PartitionResult> examined, List<PartitionFacts> ofStarts) {
-    if (!needsRunningBrokers(own)) {
+    if (!new NeededStarts(own).mayExist()) {
       return own;
     }
+    Map<Boolean, List<PartitionFacts>> isOutside =
+        ofStarts.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each ->
+                        each.allFindings().stream()
+                            .anyMatch(
+                                finding -> finding.detail().has(Detail.Fact.OUTSIDE_QUESTION))));
+    Plan repair =
+        isOutside.get(false).isEmpty() ? own : withRepairs(own, examined, isOutside.get(false));
+    List<Action> referrals =
+        isOutside.get(true).stream()
+            .filter(each -> !each.findings().isEmpty())
+            .map(WholeBrokerPlanner::referral)
+            .toList();
+    if (referrals.isEmpty()) {
+      return repair;
+    }
+    List<Plan.Step> steps = new ArrayList<>(repair.steps());
+    steps.add(0, new Plan.Step(referrals, List.of()));
+    steps.sort(Comparator.comparing(step -> step.phase() != Phase.CHECK_FIRST));
+    return new Plan(steps);
+  }
+
+  /** A broker that may be running gets no repair for its start, but the command to ask. */
+  private static Action referral(PartitionFacts facts) {
+    Assessment logDir = Assessment.of(facts);
+    PartitionActions actions = new PartitionActions(logDir);
+    actions.add(Note.RUN_START, logDir.replicas().get(0), facts.findings()).in(Phase.KEEP_STOPPED);
+    return actions.toList().get(0);
+  }
+
+  private static Plan withRepairs(
+      Plan own, List<PartitionResult> examined, List<PartitionFacts> ofStarts) {
     List<PartitionResult> all =
         ofStarts.stream()
             .map(each -> Planner.resultOf(each.withAboutToStart(List.of(each.firstBroker()))))
@@ -73,31 +110,12 @@ public final class WholeBrokerPlanner {
     return new Plan(steps);
   }
 
-  /** Whether a step starts a broker, or changes something through the running cluster. */
-  public static boolean needsRunningBrokers(Plan plan) {
-    return plan.actions().stream()
-        .anyMatch(
-            action ->
-                action.type() instanceof ClusterAction
-                    && action.type().effect() != ActionType.Effect.NONE);
-  }
-
   /** Whether the plan starts a broker or rebuilds one of its replicas. */
   public static boolean isRepaired(Plan plan, Broker broker) {
     return has(plan, STARTS, broker) || has(plan, Set.of(REBUILD_BY_REASSIGNMENT), broker);
   }
 
-  /** Whether the plan starts a broker, or knows it to be out of an ISR. */
-  public static boolean isDown(Plan plan, Broker broker) {
-    return has(plan, STARTS, broker)
-        || plan.assessments().stream()
-            .map(Assessment::placement)
-            .anyMatch(
-                placement ->
-                    placement.isOutOfIsr(broker) && placement.replicas().contains(broker.nodeId()));
-  }
-
-  private static boolean has(Plan plan, Set<ActionType> types, Broker broker) {
+  static boolean has(Plan plan, Set<ActionType> types, Broker broker) {
     return plan.actions().stream()
         .anyMatch(action -> types.contains(action.type()) && broker.isSame(action.broker()));
   }

@@ -10,6 +10,7 @@ import static org.logdiff.analysis.assess.Hazard.Cause.UNEXPLAINED_STRAY;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -27,16 +28,12 @@ import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.check.start.TopicIdsLeftOut;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.NeededStarts;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.WholeBrokerPlanner;
-import org.logdiff.analysis.replica.intake.Intake;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -51,10 +48,10 @@ import org.logdiff.format.layout.SegmentFiles;
  * Simulates the start of each whole broker that a plan starts. A broker starts with all its
  * partitions, also those that the command did not select or could not compare.
  *
- * <p>This needs the broker's log dirs. Where they were not given, or the broker runs, the plan
- * relies on its step that runs {@code logdiff start} on the broker.
+ * <p>This needs the broker's log dirs. Where they were not given, the plan relies on its step that
+ * runs {@code logdiff start} on the broker.
  */
-public final class PlannedStarts {
+final class PlannedStarts {
   /** Recovery reads at least every active segment; beyond this, the report would wait minutes. */
   private static final long MOST_RECOVERED_BYTES = 8L << 30;
 
@@ -79,7 +76,26 @@ public final class PlannedStarts {
           Hazard.Cause.NODE_SETTINGS,
           Hazard.Cause.LOG_DIR_NOT_LOADED);
 
+  /** A running broker does this within minutes, whether it is restarted or not. */
+  private static final Set<Hazard.Cause> DONE_WITHOUT_START =
+      EnumSet.of(
+          DELETED_SEGMENTS,
+          TRUNCATED_SEGMENTS,
+          RETENTION_LOWERED,
+          Hazard.Cause.DELETED_TOPIC,
+          Hazard.Cause.DELETE_DIRECTORY_HOLDS_RECORDS);
+
+  /** How a plan depends on the start of a broker. */
+  private enum Start {
+    NONE,
+    /** The plan rebuilds a replica of a broker that either runs or has crashed. */
+    IF_DOWN,
+    OF_RUNNING_BROKER,
+    OF_STOPPED_BROKER
+  }
+
   private final EvidenceView view;
+  private final GivenCluster cluster;
   private final Plan plan;
 
   /** The replicas that the command has examined, each as its partition and node id. */
@@ -87,47 +103,12 @@ public final class PlannedStarts {
 
   private final Set<String> known;
 
-  private PlannedStarts(EvidenceView view, Plan plan, Set<String> examined, Set<String> known) {
-    this.view = LogDirectory.keepingListings(view);
-    this.plan = plan;
-    this.examined = examined;
+  PlannedStarts(EvidenceView view, GivenCluster cluster, Result<?> result, Set<String> known) {
+    this.view = view;
+    this.cluster = cluster;
     this.known = known;
-  }
-
-  /**
-   * Adds to a result what else goes wrong when the brokers of its plan start or {@linkplain
-   * PlannedStops stop}.
-   *
-   * @param known fingerprints of findings that need no step
-   */
-  public static <R> Result<R> addedTo(
-      EvidenceView view, Result<R> result, Given given, Set<String> known) {
-    return addedTo(view, result, given, known, Progress.NONE);
-  }
-
-  /** The same, which takes seconds for brokers with thousands of partitions. */
-  public static <R> Result<R> addedTo(
-      EvidenceView view, Result<R> result, Given given, Set<String> known, Progress progress) {
-    return PlannedStops.addedTo(
-        view,
-        withStarts(view, result, given, known, progress),
-        given.directories(),
-        given.config());
-  }
-
-  private static <R> Result<R> withStarts(
-      EvidenceView view, Result<R> result, Given given, Set<String> known, Progress progress) {
-    if (!WholeBrokerPlanner.needsRunningBrokers(result.plan())) {
-      return result;
-    }
-    try {
-      return Results.withStarts(
-          result,
-          new PlannedStarts(view, result.plan(), examinedIn(result), known)
-              .simulate(given, progress));
-    } catch (IOException e) {
-      return result; // the command has reported what it cannot read
-    }
+    plan = result.plan();
+    examined = examinedIn(result);
   }
 
   private static String key(String partition, Integer nodeId) {
@@ -145,73 +126,80 @@ public final class PlannedStarts {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * The directories and settings that a command was given.
-   *
-   * @param atMs when the brokers start
-   */
-  public record Given(
-      List<List<Path>> directories,
-      GivenConfig config,
-      boolean namesNodes,
-      BrokerNames brokerNames,
-      long atMs) {
-    /** For brokers that start now. */
-    public Given(
-        List<List<Path>> directories,
-        GivenConfig config,
-        boolean namesNodes,
-        BrokerNames brokerNames) {
-      this(directories, config, namesNodes, brokerNames, System.currentTimeMillis());
-    }
-  }
-
-  private List<PartitionFacts> simulate(Given given, Progress progress) throws IOException {
-    List<List<Path>> started = new ArrayList<>();
-    List<List<Path>> beside = new ArrayList<>();
-    for (List<Path> paths : Intake.of(view, given.directories()).brokers()) {
-      List<LogDirectory> logDirs = new ArrayList<>();
-      for (Path path : paths) {
-        LogDirectory.list(view, path)
-            .filter(LogDirectory::hasMetaProperties)
-            .ifPresent(logDirs::add);
-      }
-      if (logDirs.size() == paths.size() && !FetchManifest.isIn(view, paths.get(0))) {
-        (isStarted(logDirs, given.atMs()) && isAffordable(logDirs) ? started : beside).add(paths);
+  List<PartitionFacts> simulate(Progress progress) throws IOException {
+    List<Path> started = new ArrayList<>();
+    for (List<LogDirectory> logDirs : cluster.brokers()) {
+      boolean hasOwnFiles = logDirs.stream().anyMatch(each -> each.stoppedCleanly().isPresent());
+      Path first = logDirs.get(0).path();
+      if (hasOwnFiles && startOf(brokerOf("", first)) != Start.NONE && isAffordable(logDirs)) {
+        started.add(first);
       }
     }
     if (started.isEmpty()) {
       return List.of();
     }
-    StartReport report =
-        new Starts(
-                view,
-                new StartRequest(
-                    started,
-                    beside,
-                    given.config(),
-                    given.atMs(),
-                    MetadataVersions.any(),
-                    given.namesNodes(),
-                    given.brokerNames()))
-            .showing(progress)
-            .replay();
+    StartReport report = cluster.startOf(started, progress);
     List<PartitionFacts> found = new ArrayList<>();
-    for (StartReport.StartedBroker broker : report.brokers()) {
-      addFindingsOf(broker, report, found);
+    for (StartReport.StartedBroker each : report.brokers()) {
+      Path logDir = each.logDirs().get(0).path();
+      Broker broker = brokerOf(each.name(), logDir);
+      Start start =
+          report.partitions().stream()
+                  .anyMatch(facts -> facts.placement().presenceOf(broker) == Presence.DOWN)
+              ? Start.OF_STOPPED_BROKER
+              : startOf(broker);
+      List<PartitionFacts> own = findingsOf(each, broker, start == Start.OF_STOPPED_BROKER, report);
+      if (start == Start.IF_DOWN) {
+        add(Assessment.LOG_DIR, broker, logDir, certainHarmIn(own), Placement.UNKNOWN, found);
+      } else {
+        found.addAll(own);
+      }
     }
     return found;
   }
 
-  private boolean isStarted(List<LogDirectory> logDirs, long nowMs) throws IOException {
-    if (logDirs.stream().allMatch(logDir -> logDir.stoppedCleanly().isEmpty())) {
-      return false; // the log dir's own files were not copied
+  private Start startOf(Broker broker) {
+    NeededStarts starts = new NeededStarts(plan);
+    if (starts.include(broker)) {
+      return switch (presenceOf(broker)) {
+        case RUNS, PROBABLY_RUNS -> Start.OF_RUNNING_BROKER;
+        case UNKNOWN, DOWN -> Start.OF_STOPPED_BROKER;
+      };
     }
-    Broker broker = brokerOf("", logDirs.get(0).path());
-    return logDirs.stream().anyMatch(logDir -> logDir.stoppedCleanly().orElse(false))
-        || WholeBrokerPlanner.isDown(plan, broker)
-        || (WholeBrokerPlanner.isRepaired(plan, broker)
-            && logDirs.stream().noneMatch(logDir -> logDir.isInUse(nowMs)));
+    if (!starts.includeIfDown(broker)) {
+      return Start.NONE;
+    }
+    return switch (presenceOf(broker)) {
+      case RUNS, PROBABLY_RUNS -> Start.NONE;
+      case UNKNOWN -> WholeBrokerPlanner.isRepaired(plan, broker) ? Start.IF_DOWN : Start.NONE;
+      case DOWN -> Start.OF_STOPPED_BROKER;
+    };
+  }
+
+  /** As the planner sees the broker, if the command has examined one of its replicas. */
+  private Presence presenceOf(Broker broker) {
+    Integer node = broker.nodeId();
+    if (node == null) {
+      return Presence.UNKNOWN;
+    }
+    return plan.assessments().stream()
+        .filter(partition -> partition.placement().brokers().containsKey(node))
+        .map(
+            partition ->
+                partition.replicas().stream()
+                        .anyMatch(each -> broker.isSame(each.broker()) && partition.isStopped(each))
+                    ? Presence.DOWN
+                    : partition.placement().presenceOf(broker))
+        .max(Comparator.naturalOrder())
+        .orElseGet(() -> cluster.copies().of(node).presence());
+  }
+
+  private static List<Finding> certainHarmIn(List<PartitionFacts> partitions) {
+    return partitions.stream()
+        .flatMap(each -> each.findings().stream())
+        .filter(each -> each.kind().isOfStart())
+        .map(each -> each.withDetail(each.detail().with(Detail.Fact.OUTSIDE_QUESTION, true)))
+        .toList();
   }
 
   private static boolean isAffordable(List<LogDirectory> logDirs) throws IOException {
@@ -243,14 +231,11 @@ public final class PlannedStarts {
         .orElse(broker);
   }
 
-  private void addFindingsOf(
-      StartReport.StartedBroker started, StartReport report, List<PartitionFacts> found)
+  private List<PartitionFacts> findingsOf(
+      StartReport.StartedBroker started, Broker broker, boolean isDown, StartReport report)
       throws IOException {
     Path logDir = started.logDirs().get(0).path();
-    Broker broker = brokerOf(started.name(), logDir);
-    boolean isDown =
-        started.logDirs().stream().anyMatch(StartReport.StartedLogDir::wasCleanShutdown)
-            || WholeBrokerPlanner.isDown(plan, broker);
+    List<PartitionFacts> found = new ArrayList<>();
     Set<String> present =
         started.logs().stream()
             .map(log -> log.directory().getFileName().toString())
@@ -258,6 +243,7 @@ public final class PlannedStarts {
     Set<String> reported =
         plan.assessments().stream()
             .flatMap(assessment -> assessment.allFindings().stream())
+            .filter(finding -> !finding.detail().has(Detail.Fact.OUTSIDE_QUESTION))
             .map(Finding::fingerprint)
             .collect(Collectors.toSet());
     // A lost disk takes its checkpoints with it; a partial copy keeps them.
@@ -292,6 +278,7 @@ public final class PlannedStarts {
                       absent + (absent == 1 ? " partition" : " partitions")));
       add(Assessment.LOG_DIR, broker, logDir, finding.stream().toList(), Placement.UNKNOWN, found);
     }
+    return found;
   }
 
   private static Set<String> checkpointedIn(EvidenceView view, StartReport.StartedBroker broker)
@@ -331,7 +318,7 @@ public final class PlannedStarts {
         && finding.kind() != FindingKind.FILES_DISAGREE) {
       return false;
     }
-    if (!isDown && RunningCopy.canCause(hazard)) {
+    if (!isDown && (RunningCopy.canCause(hazard) || DONE_WITHOUT_START.contains(hazard.cause()))) {
       return false;
     }
     return examined.contains(key(partition, broker.nodeId()))

@@ -28,6 +28,15 @@ public record BrokerCopy(
     UNKNOWN
   }
 
+  /** Whether a plan will find the broker running, from the surest yes to no. */
+  public enum Presence {
+    RUNS,
+    /** Only a statement about all brokers, or a start or stop during the copy, speaks for that. */
+    PROBABLY_RUNS,
+    UNKNOWN,
+    DOWN
+  }
+
   /** How the state is known. */
   public enum Reason {
     FETCHED(State.RUNNING, "it has served the records"),
@@ -124,6 +133,19 @@ public record BrokerCopy(
   /** Whether the broker was started after this copy, and has not been fenced since. */
   public boolean runsAgain() {
     return hasStartedSince && isActive;
+  }
+
+  /** The broker's last known state, which can be later than its copy. */
+  public Presence presence() {
+    if (!isActive || state() == State.CRASHED) {
+      return Presence.DOWN;
+    }
+    if (wasRunning()) {
+      return reason == Reason.STATED_RUNNING || reason == Reason.RESTARTED
+          ? Presence.PROBABLY_RUNS
+          : Presence.RUNS;
+    }
+    return wasStoppedCleanly() && !hasStartedSince ? Presence.DOWN : Presence.UNKNOWN;
   }
 
   public boolean hasFileTimes() {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -12,7 +13,7 @@ import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.examination.CheckedTruncations;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
-import org.logdiff.analysis.readiness.PlannedStarts;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -125,15 +126,20 @@ public final class CheckCommand extends ConsoleCommand {
             && found.report().notExamined().isEmpty());
     Redaction redaction = privacy.redaction();
     Result<CheckReport> unknown =
-        PlannedStarts.addedTo(
-            console.view(),
-            Results.revised(
-                found,
-                new KnownInReport(fingerprints).without(found.report()),
-                report -> Checkup.resultOf(console.view(), report)),
-            new PlannedStarts.Given(
-                request.paths(), request.config(), request.namesNodes(), console.brokerNames()),
-            fingerprints);
+        new GivenCluster(
+                console.view(),
+                request.paths(),
+                request.config(),
+                request.namesNodes(),
+                console.brokerNames(),
+                System.currentTimeMillis())
+            .complete(
+                Results.revised(
+                    found,
+                    new KnownInReport(fingerprints).without(found.report()),
+                    report -> Checkup.resultOf(console.view(), report)),
+                fingerprints,
+                Progress.NONE);
     // A redacted report has fingerprints of its own.
     KnownInReport inRedacted = new KnownInReport(fingerprints);
     CheckReport report =

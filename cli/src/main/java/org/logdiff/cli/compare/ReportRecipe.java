@@ -15,7 +15,7 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
-import org.logdiff.analysis.readiness.PlannedStarts;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.json.RequestJson;
@@ -120,17 +120,17 @@ public record ReportRecipe(
     ComparisonReport report = compared.report();
     report = requiresAllReplicas ? report.requiringAllReplicas() : report;
     report = known.isEmpty() ? report : report.without(known);
-    return PlannedStarts.addedTo(
-        view,
-        Results.revised(compared, report, each -> Comparison.resultOf(view, each)),
-        new PlannedStarts.Given(
+    return new GivenCluster(
+            view,
             request.directories(),
             request.config(),
             request.namesNodes(),
             request.brokerNames(),
-            at.toEpochMilli()),
-        known,
-        progress);
+            at.toEpochMilli())
+        .complete(
+            Results.revised(compared, report, each -> Comparison.resultOf(view, each)),
+            known,
+            progress);
   }
 
   /** A redacted report has fingerprints of its own, which may be known too. */

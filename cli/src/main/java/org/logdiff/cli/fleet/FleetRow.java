@@ -3,12 +3,14 @@ package org.logdiff.cli.fleet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Brief;
@@ -103,7 +105,11 @@ public record FleetRow(
     }
   }
 
-  static FleetRow of(String cluster, BrokerNames names, ClusterComparison.Outcome outcome) {
+  static FleetRow of(
+      String cluster,
+      BrokerNames names,
+      ClusterComparison.Outcome outcome,
+      Function<PartitionResult, Plan> planOf) {
     if (outcome.report().isEmpty()) {
       return without(cluster, outcome.partition().toString(), outcome.notes(), outcome.failures());
     }
@@ -124,7 +130,9 @@ public record FleetRow(
         brief.map(Brief::wrong).orElse(List.of()).stream().map(names::stored).toList(),
         result.assessment().names(ReplicaState.PROBABLY_WRONG).stream().map(names::stored).toList(),
         brief.map(Brief::right).orElse(List.of()).stream().map(names::stored).toList(),
-        brief.map(Brief::now).orElse(null),
+        brief
+            .map(any -> String.join("; ", ReleasedRecords.urgent(planOf.apply(result))))
+            .orElse(null),
         listed.findings().stream().map(finding -> RowFinding.of(finding, listed, names)).toList(),
         report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),

@@ -10,7 +10,11 @@ import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.PartitionReport;
@@ -30,6 +34,7 @@ public final class FleetWorker {
   private final int threads;
   private final long memoryBytes;
   private ClusterComparison cluster;
+  private GivenCluster given;
 
   /** Of that cluster alone, because other clusters have the same node ids. */
   private BrokerNames names;
@@ -68,6 +73,14 @@ public final class FleetWorker {
                 .withLosses(ScratchFile.forLosses(true).settingApart(known, same -> same));
         cluster =
             cluster == null ? new ClusterComparison(ofRun, request) : cluster.then(ofRun, request);
+        given =
+            new GivenCluster(
+                ofRun,
+                request.directories(),
+                request.config(),
+                request.namesNodes(),
+                names,
+                System.currentTimeMillis());
         for (Bundle bundle : ofCluster) {
           sink.take(bundle, compare(ofRun, bundle));
         }
@@ -109,6 +122,11 @@ public final class FleetWorker {
     return result;
   }
 
+  /** The plan that a comparison of this partition alone would print. */
+  private Plan planOf(PartitionResult partition) {
+    return given.complete(Results.of(partition, List.of(partition)), known, Progress.NONE).plan();
+  }
+
   /** A partition is assessed again only if one of its findings is known. */
   private ClusterComparison.Outcome withoutKnown(
       EvidenceView ofRun, ClusterComparison.Outcome outcome) {
@@ -133,7 +151,9 @@ public final class FleetWorker {
       into.rows()
           .addAll(
               outcomes.partitions().stream()
-                  .map(outcome -> FleetRow.of(name, names, withoutKnown(ofRun, outcome)))
+                  .map(
+                      outcome ->
+                          FleetRow.of(name, names, withoutKnown(ofRun, outcome), this::planOf))
                   .toList());
       into.notes().addAll(outcomes.notes());
       into.failures().addAll(outcomes.failures());

@@ -14,7 +14,7 @@ import org.logdiff.analysis.RiskRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
-import org.logdiff.analysis.readiness.PlannedStarts;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.RiskReport;
@@ -318,12 +318,14 @@ public final class RiskCommand extends ConsoleCommand {
             && !cluster.isGiven(spec.commandLine()));
     ComparisonRequest given = request.comparison();
     Result<RiskReport> result =
-        PlannedStarts.addedTo(
-            console.view(),
-            assessed,
-            new PlannedStarts.Given(
-                given.directories(), request.config(), given.namesNodes(), console.brokerNames()),
-            request.known());
+        new GivenCluster(
+                console.view(),
+                given.directories(),
+                request.config(),
+                given.namesNodes(),
+                console.brokerNames(),
+                System.currentTimeMillis())
+            .complete(assessed, request.known(), Progress.NONE);
     Redaction redaction = privacy.redaction().numbering(console.view(), given.directories());
     KeyDisclosure keys =
         new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);

@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.examination.ReplicaExamination;
-import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.readiness.MetadataVersions;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.readiness.StartRequest;
@@ -247,12 +248,17 @@ public final class StartCommand extends ConsoleCommand {
             new KnownInReport(fingerprints).without(found), StartReport.class, Starts::resultOf);
     // A redacted report has fingerprints of its own.
     StartReport report = new KnownInReport(fingerprints).without(redacted);
-    Result<StartReport> shown =
-        PlannedStops.addedTo(
+    GivenCluster given =
+        new GivenCluster(
             console.view(),
-            Results.revised(result, report, Starts::resultOf),
             comparison.directories(),
-            request.config());
+            request.config(),
+            request.namesNodes(),
+            console.brokerNames(),
+            request.atMs());
+    Result<StartReport> shown =
+        Results.revised(
+            given.complete(result, fingerprints, Progress.NONE), report, Starts::resultOf);
     ToolJson tool = tool(redaction);
     boolean isWritten =
         form.write(

@@ -8,14 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.OpenTransactionResults;
-import org.logdiff.analysis.plan.PlannedStops;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.readiness.GivenCluster;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -281,13 +285,13 @@ public final class TxnsCommand extends ConsoleCommand {
       console.complain("not everything could be examined; what is listed may be incomplete");
     }
     redaction.numbering(console.view(), brokers);
-    SurveyReport report = redaction.of(found, SurveyReport.class);
     Result<SurveyReport> result =
-        PlannedStops.addedTo(
-            console.view(),
-            OpenTransactionResults.of(console.view(), report),
+        resultOf(
+            found,
+            SurveyReport.class,
             brokers,
-            GivenConfig.NONE);
+            each -> OpenTransactionResults.of(console.view(), each));
+    SurveyReport report = result.report();
     ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
     boolean written =
         FormOptions.writeTo(
@@ -340,10 +344,7 @@ public final class TxnsCommand extends ConsoleCommand {
       console.complain("not everything could be examined; what is listed may be wrong");
     }
     redaction.numbering(console.view(), List.of(request.directories()));
-    return ExitStatus.of(report)
-        .and(
-            write(redaction.of(report, TransactionsReport.class), request, tool(redaction), detail))
-        .code();
+    return ExitStatus.of(report).and(write(report, request, tool(redaction), detail)).code();
   }
 
   private ExitStatus acrossPartitions(
@@ -383,14 +384,29 @@ public final class TxnsCommand extends ConsoleCommand {
     return written && report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
+  /** The result as it is shown, which may be redacted. */
+  private <R extends Record> Result<R> resultOf(
+      R found, Class<R> type, List<List<Path>> brokers, Function<R, Result<R>> planned) {
+    Result<R> result =
+        new GivenCluster(
+                console.view(),
+                brokers,
+                GivenConfig.NONE,
+                false,
+                console.brokerNames(),
+                System.currentTimeMillis())
+            .complete(planned.apply(found), Set.of(), Progress.NONE);
+    return Results.revised(result, redaction.of(found, type), redaction.ofStarts(result), planned);
+  }
+
   private ExitStatus write(
-      TransactionsReport report, TransactionsRequest request, ToolJson tool, Detail detail) {
+      TransactionsReport found, TransactionsRequest request, ToolJson tool, Detail detail) {
     Result<TransactionsReport> result =
-        PlannedStops.addedTo(
-            console.view(),
-            OpenTransactionResults.of(console.view(), report),
+        resultOf(
+            found,
+            TransactionsReport.class,
             List.of(request.directories()),
-            GivenConfig.NONE);
+            each -> OpenTransactionResults.of(console.view(), each));
     boolean written =
         output.write(
             console,

@@ -340,8 +340,7 @@ public final class PartitionJob {
               .until(witnesses.metadata().lastRecordMs())
               .with(followerReads(replicas, cluster))
               .with(forecast)
-              .withAllStopped(
-                  replicas.stream().allMatch(replica -> replica.copy().wasStoppedCleanly())),
+              .withBrokersOf(replicas),
           compared.findings().isEmpty() ? List.of() : cluster.leadership().latestReigns());
       new WrittenKeys(replicas, scratch).addTo(compared);
       compared.setEvidence(evidence(topicId, replicas, files));

@@ -226,7 +226,7 @@ record ClusterWords(Subject subject) {
   }
 
   /** The report has no other place for them. */
-  private static String listed(List<Finding> unlisted) {
+  static String listed(List<Finding> unlisted) {
     int shown = 5;
     return unlisted.isEmpty()
         ? ""

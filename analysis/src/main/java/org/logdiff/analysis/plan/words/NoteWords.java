@@ -22,10 +22,7 @@ record NoteWords(Subject subject) {
                   + partitions,
               "The replica that could not be read may be the only correct one. Run logdiff as the user that runs Kafka, or copy the files from a failing disk with a tool such as ddrescue.",
               "If the disk is lost for good, run logdiff without that log dir.");
-      case RUN_START ->
-          note(
-              "Run logdiff start on " + broker + ", and follow its plan",
-              "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
+      case RUN_START -> new ReferralWords(subject).advice();
       case ASK_WHETHER_RUNNING ->
           note(
               "If the brokers were running when they were copied, repeat this command with --brokers-were running",

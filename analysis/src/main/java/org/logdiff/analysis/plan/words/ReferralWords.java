@@ -1,0 +1,38 @@
+package org.logdiff.analysis.plan.words;
+
+import org.logdiff.analysis.assess.Detail.Fact;
+
+/** The words for faults whose repair is left to the plan of another command. */
+record ReferralWords(Subject subject) {
+  private static final String ABOUT_START =
+      "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.";
+
+  Advice advice() {
+    String broker = subject.broker();
+    if (!areAll(Fact.OUTSIDE_QUESTION)) {
+      return new AdviceBuilder("Run logdiff start on " + broker + ", and follow its plan")
+          .say(ABOUT_START)
+          .build();
+    }
+    if (areAll(Fact.FOUND_FOR_PLAN)) {
+      return new AdviceBuilder(
+              "If "
+                  + broker
+                  + " is down, run logdiff start first: a start would fail or lose records")
+          .say(
+              "The files fit both a running and a crashed broker. If the broker runs, leave it running and go on. Otherwise follow the plan of logdiff start, with the other nodes' log dirs after --beside.")
+          .say(ClusterWords.listed(subject.findings()))
+          .build();
+    }
+    return new AdviceBuilder(
+            "For the other partitions, run logdiff check without -p and -t before the next start of "
+                + broker)
+        .say(
+            "Some findings are about directories of partitions that you did not select. That run prints their steps.")
+        .build();
+  }
+
+  private boolean areAll(Fact fact) {
+    return subject.findings().stream().allMatch(each -> each.detail().has(fact));
+  }
+}
