@@ -210,7 +210,7 @@ final class PartitionLister {
   /**
    * @param topic null if its settings are not known
    */
-  private static boolean mayBeCompacted(FetchManifest.Settings topic) {
+  static boolean mayBeCompacted(FetchManifest.Settings topic) {
     String name = "cleanup.policy";
     return topic == null
         || topic

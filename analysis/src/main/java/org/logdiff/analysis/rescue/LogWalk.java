@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
@@ -24,6 +25,9 @@ import org.logdiff.format.batch.SpanKind;
 final class LogWalk implements Piece.Source {
   private static final long PROGRESS_BYTES = 8 << 20;
 
+  /** To read past so many offsets costs no more than to look one up. */
+  private static final long NEAR_OFFSETS = 1000;
+
   private final GivenReplica given;
   private final List<Segment> segments;
   private final boolean decodesRecords;
@@ -32,6 +36,7 @@ final class LogWalk implements Piece.Source {
   private int segment = -1;
   private boolean isOpen;
   private long dueOffset;
+  private long soughtOffset = -1;
   private long bytesBefore;
   private long toldBytes;
   private long zerosAtEndBytes;
@@ -92,6 +97,33 @@ final class LogWalk implements Piece.Source {
       trouble = null;
       dueOffset = segments.get(wanted).baseOffset();
       bytesBefore = segments.subList(0, segment).stream().mapToLong(Segment::sizeBytes).sum();
+    }
+    return this;
+  }
+
+  /** As {@link #skipTo}, but also within a segment if the offset is far ahead. */
+  LogWalk seek(long offset) throws IOException {
+    if (offset == soughtOffset || offset - dueOffset < NEAR_OFFSETS) {
+      return this;
+    }
+    soughtOffset = offset;
+    skipTo(offset);
+    Optional<BatchLocator.Located> found = new BatchLocator().holding(given.replica(), offset);
+    if (found.isPresent() && found.get().header().baseOffset() > dueOffset) {
+      Segment in = found.get().segment();
+      segment = given.replica().segmentOf(in.baseOffset());
+      bytesBefore = segments.subList(0, segment).stream().mapToLong(Segment::sizeBytes).sum();
+      dueOffset = found.get().header().baseOffset();
+      spans.open(
+          in.log(),
+          in.baseOffset(),
+          found.get().position(),
+          in.sizeBytes(),
+          dueOffset,
+          in.extent());
+      isOpen = true;
+      pending = null;
+      trouble = null;
     }
     return this;
   }

@@ -22,8 +22,12 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.rescue.Export;
 import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.analysis.rescue.ExportRequest;
+import org.logdiff.analysis.rescue.SaveReport;
+import org.logdiff.analysis.rescue.SavedTransaction;
+import org.logdiff.analysis.rescue.TailSave;
 import org.logdiff.analysis.rescue.TopicExport;
 import org.logdiff.analysis.rescue.TopicExportReport;
+import org.logdiff.analysis.rescue.TransactionSave;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -32,6 +36,7 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.OffsetSpan;
@@ -45,7 +50,9 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RescueJson;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.record.RecordFormat;
+import org.logdiff.cli.output.text.Page;
 import org.logdiff.format.TopicPartition;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,7 +69,9 @@ import picocli.CommandLine.Parameters;
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff export DIR [--partition T-P] [OPTION]...",
-      "       logdiff export DIR... --topic GLOB [OPTION]..."
+      "       logdiff export DIR... --topic GLOB [OPTION]...",
+      "       logdiff export [DIR]... --transaction TXN --out FOLDER/ [OPTION]...",
+      "       logdiff export DIR... --tails [--tail T-P:OFFSET]... --out FOLDER/"
     },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
@@ -86,10 +95,10 @@ public final class ExportCommand extends ConsoleCommand {
 
   @Parameters(
       paramLabel = "DIR",
-      arity = "1..*",
+      arity = "0..*",
       description =
           "A broker's log dir, a partition directory of any name, or one segment. With several brokers, each partition is read from its best replica.")
-  private List<String> directories;
+  private List<String> directories = new ArrayList<>();
 
   @Option(
       names = {"-p", "--partition"},
@@ -188,6 +197,10 @@ public final class ExportCommand extends ConsoleCommand {
           "Where the records go: a file, or with a trailing / a directory that gets a file for each partition. Default: standard output.")
   private String out;
 
+  @Mixin private SaveOptions saves;
+
+  @Mixin private ClusterOptions cluster;
+
   @Mixin private ConfigOption config;
   @Mixin private FormOptions report;
   @Mixin private ThreadsOption threads;
@@ -203,6 +216,61 @@ public final class ExportCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    boolean hasCluster = cluster.isGiven(spec.commandLine());
+    if (directories.isEmpty() && !hasCluster) {
+      throw new CommandLine.MissingParameterException(
+          spec.commandLine(),
+          spec.positionalParameters().get(0),
+          "Missing required parameter: 'DIR'");
+    }
+    return saves.isGiven(spec.commandLine(), hasCluster) ? save() : export();
+  }
+
+  private int save() {
+    if (!hasFile()) {
+      throw problem(saves.name() + " writes several files; add --out FOLDER/");
+    }
+    String objection = ExportTarget.objectionToFolder(out, EvidenceGuard.of(brokers(directories)));
+    if (objection != null) {
+      return refuse(objection);
+    }
+    try {
+      SaveReport saved = runSave(spec.commandLine());
+      report.writeText(
+          console,
+          text ->
+              SaveRenderer.render(
+                  saved, out, new Page(text, report.paint(console), console.printable())));
+      return (saved.omissions().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED).code();
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    } catch (UncheckedIOException e) {
+      return refuse("cannot write " + out + ": " + OutputFile.reason(e.getCause()));
+    }
+  }
+
+  private SaveReport runSave(CommandLine command) throws IOException {
+    List<List<Path>> given = brokers(directories);
+    List<SavedTransaction> named = saves.transactions(command);
+    if (named.isEmpty()) {
+      return TailSave.run(console.view(), given, saves.tails(command), new SaveFiles(Path.of(out)));
+    }
+    try (ProgressLine progress = console.progress();
+        ClusterSave live = new ClusterSave(console, command, cluster)) {
+      TransactionSave save =
+          new TransactionSave(
+              console.view(),
+              given,
+              config.given(command, console.view(), given),
+              new SaveFiles(Path.of(out)).asJson(),
+              progress);
+      return cluster.isGiven(command)
+          ? live.run(save, named)
+          : save.run(named, TransactionSave.Fetcher.NONE);
+    }
+  }
+
+  private int export() {
     PartitionSelection selection = PartitionNames.read(partitions, topics, spec.commandLine());
     boolean isOne =
         directories.size() == 1

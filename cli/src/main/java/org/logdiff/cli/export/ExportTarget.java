@@ -65,6 +65,11 @@ final class ExportTarget {
     if (extension == null) {
       return out.equals("-") ? null : OutputFile.at(out).objection(guard);
     }
+    return objectionToFolder(out, guard);
+  }
+
+  /** The same for a directory that gets several files. */
+  static String objectionToFolder(String out, EvidenceGuard guard) {
     try {
       Path directory = Path.of(out);
       String reason = guard.objection(directory);

@@ -85,6 +85,15 @@ public final class ClusterOptions {
     return brokers != null;
   }
 
+  /** The same brokers, for a fetch that has no use for the metadata log. */
+  public ClusterOptions withoutControllers() {
+    ClusterOptions options = new ClusterOptions();
+    options.brokers = brokers;
+    options.brokersFile = brokersFile;
+    options.classPath = classPath;
+    return options;
+  }
+
   public boolean wantsEstimate() {
     return wantsEstimate;
   }
