@@ -14,7 +14,8 @@ import org.logdiff.format.privacy.Shown;
  * @param offset log offset in that partition
  * @param leaderEpoch of the batch
  * @param timestampMs when the coordinator appended it, by its own clock
- * @param isReplicated whether a second log dir has it too, or it lies below a high watermark
+ * @param isReplicated whether it lies below a high watermark, or several log dirs have it and no
+ *     copy ends before it. A checkpointed high watermark is some seconds old
  * @param sightings each log dir's copy, at least one
  */
 public record CoordinatorEntry(

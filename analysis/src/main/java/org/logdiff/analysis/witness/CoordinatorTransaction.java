@@ -76,9 +76,16 @@ public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> ent
     return entries.get(row);
   }
 
-  /** How it ended: true for COMMIT, false for ABORT; empty while it is not decided. */
+  /**
+   * How it ended: true for COMMIT, false for ABORT; empty while it is not decided. A Prepare entry
+   * decides nothing until it is replicated, because its append can fail ({@code FailedAppends}),
+   * and the next coordinator may lack it.
+   */
   public Optional<Boolean> isCommit() {
-    return last().status().isCommit();
+    CoordinatorEntry last = last();
+    return last.status()
+        .isCommit()
+        .filter(any -> last.status().isComplete() || last.isReplicated());
   }
 
   /** When its markers were written; empty while the end is not decided. */

@@ -16,6 +16,7 @@ final class MergedEntries {
 
   private final List<Source> sources;
   private final long highWatermark;
+  private final long commonEnd;
   private final long[] pageOffsets;
   private final int size;
 
@@ -35,14 +36,15 @@ final class MergedEntries {
     }
   }
 
-  static List<CoordinatorEntry> of(List<Source> sources, long highWatermark) {
-    MergedEntries merged = new MergedEntries(sources, highWatermark);
+  static List<CoordinatorEntry> of(List<Source> sources, long highWatermark, long commonEnd) {
+    MergedEntries merged = new MergedEntries(sources, highWatermark, commonEnd);
     return LazyList.of(merged.size, merged::get);
   }
 
-  private MergedEntries(List<Source> sources, long highWatermark) {
+  private MergedEntries(List<Source> sources, long highWatermark, long commonEnd) {
     this.sources = sources;
     this.highWatermark = highWatermark;
+    this.commonEnd = commonEnd;
     LongStream.Builder offsets = LongStream.builder();
     Cursor[] cursors = cursorsFrom(0);
     int count = 0;
@@ -93,7 +95,7 @@ final class MergedEntries {
         sightings.add(each.source().entries().sightingAt(each.row()));
       }
     }
-    boolean isReplicated = sightings.size() > 1 || offset < highWatermark;
+    boolean isReplicated = offset < highWatermark || (sightings.size() > 1 && offset < commonEnd);
     return chosen.source().entries().entryAt(chosen.row(), isReplicated, sightings);
   }
 

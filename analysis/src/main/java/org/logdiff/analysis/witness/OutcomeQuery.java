@@ -151,6 +151,7 @@ record OutcomeQuery(
   }
 
   private static boolean isReplicatedEnd(CoordinatorEntry entry) {
-    return entry.isReplicated() && entry.status().isCommit().isPresent();
+    return (entry.isReplicated() || entry.sightings().size() > 1)
+        && entry.status().isCommit().isPresent();
   }
 }

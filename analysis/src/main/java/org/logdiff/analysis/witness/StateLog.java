@@ -16,6 +16,7 @@ import org.logdiff.analysis.witness.coverage.StateCoverage;
  *
  * @param sources by producer id, the entries that were kept
  * @param highWatermark the highest of any copy
+ * @param commonEnd the offset that all copies reach
  * @param readable offsets at which some copy has a record that was read
  * @param whole the log dirs whose copies were read without trouble and go as far as any
  * @param lastOffsets by transactional id, the offset of its last record of any kind
@@ -23,6 +24,7 @@ import org.logdiff.analysis.witness.coverage.StateCoverage;
 record StateLog(
     Map<Long, List<MergedEntries.Source>> sources,
     long highWatermark,
+    long commonEnd,
     long endOffset,
     ReadableOffsets readable,
     Set<Path> whole,
@@ -58,6 +60,7 @@ record StateLog(
     return new StateLog(
         sources,
         highWatermark,
+        copies.stream().mapToLong(copy -> copy.lineage().agreesUpTo(authority)).min().orElse(0),
         end(copies, authority),
         ReadableOffsets.of(ranges),
         whole,
@@ -89,7 +92,7 @@ record StateLog(
 
   /** In the order of their offsets. */
   List<CoordinatorEntry> entriesOf(long producerId) {
-    return MergedEntries.of(sources.getOrDefault(producerId, List.of()), highWatermark);
+    return MergedEntries.of(sources.getOrDefault(producerId, List.of()), highWatermark, commonEnd);
   }
 
   /**

@@ -250,6 +250,7 @@ final class Coordinator {
             Map.of(),
             0,
             0,
+            0,
             readable,
             isEndKnown ? Set.of(LOG_DIR, Path.of("kafka2")) : Set.of(),
             Map.of(),

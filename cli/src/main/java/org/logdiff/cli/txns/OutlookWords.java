@@ -55,6 +55,9 @@ final class OutlookWords {
         + (outlook.mayBeJoined() && outlook.lostOnAll().isEmpty()
             ? " Its first records may be of an earlier transaction, so the producer's next marker can give them the wrong outcome."
             : "")
+        + (outlook.mayPrepareHaveFailed() && !outlook.isYoung()
+            ? " Its outcome is not known, because the append of the coordinator's Prepare entry may have failed. The same coordinator then aborts it unless the producer repeats its commit, but a new coordinator that has the entry carries it out."
+            : "")
         + timeout(outlook)
         + pendingOffsets(outlook);
   }
@@ -77,7 +80,9 @@ final class OutlookWords {
     if (!outlook.losesRecordsAtTimeout()) {
       return "";
     }
-    return (outlook.reason() == Outlook.Reason.COORDINATOR_LATE ? "" : " It " + timesOut + ".")
+    return (outlook.reason() == Outlook.Reason.COORDINATOR_LATE && outlook.hasTimedOut()
+            ? ""
+            : " It " + timesOut + ".")
         + " The coordinator's abort discards "
         + Phrases.count(outlook.data().records(), "record", "records")
         + " here.";
@@ -179,8 +184,8 @@ final class OutlookWords {
           NO + "it belongs to a two-phase commit and has no timeout. Only its application ends it.";
       case COORDINATOR_LATE ->
           "It is overdue: the coordinator "
-              + (outlook.abortsAtMs() == null
-                  ? "decided its end at "
+              + (!outlook.hasTimedOut()
+                  ? "began to end it at "
                       + Times.readable(outlook.eventMs())
                       + ", but no marker has arrived."
                   : "should have aborted it at " + Times.readable(outlook.abortsAtMs()) + ".");

@@ -419,7 +419,7 @@ public record OpenOnAll(
       case COORDINATOR_LATE ->
           new Prospect(
               "read_committed consumers are stuck; its coordinator should have "
-                  + (timeout.isEmpty() ? "written its marker" : "aborted it at " + timeout),
+                  + (outlook.hasTimedOut() ? "aborted it at " + timeout : "written its marker"),
               "its coordinator has not completed it");
       case RUNNING, ENDING ->
           new Prospect(

@@ -180,7 +180,7 @@ record TransactionWords(Subject subject) {
         .say(
             "A broker that was down for long may have missed tombstones and markers. Compare its compacted topics with the other replicas before it rejoins.")
         .say(
-            "The transaction then ends by itself, so write no marker by hand. But Kafka 4.3 and 4.4 skip the marker of a partition without a leader (KAFKA-20734), so after such an outage, run logdiff txns again before the producer goes on. If a follower cannot return, reassign its replica to another broker.")
+            "The transaction then ends by itself, so write no marker by hand. If the commit of a producer has timed out, have that producer repeat it while the brokers return. Kafka 4.3 and 4.4 skip the marker of a partition without a leader (KAFKA-20734), so after such an outage, run logdiff txns again before the producer goes on. If a follower cannot return, reassign its replica to another broker.")
         .build();
   }
 

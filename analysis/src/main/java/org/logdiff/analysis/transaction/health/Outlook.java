@@ -26,6 +26,8 @@ import org.logdiff.analysis.transaction.leaderless.Testimony;
  * @param missing the evidence that would show what its coordinator does
  * @param isMarkerPending whether the coordinator is in a Prepare state, and still has to write the
  *     marker
+ * @param mayPrepareHaveFailed whether the last entry is a Prepare that may never have become the
+ *     coordinator's state
  * @param shortIsrs the partitions whose ISR keeps it from ending, or may do so
  * @param lostOnAll the transactions among the open data whose markers no replica has
  * @param completedMs for data that waits for the ISR, when the coordinator completed an earlier
@@ -49,6 +51,7 @@ public record Outlook(
     boolean isAbandoned,
     List<MissingState> missing,
     boolean isMarkerPending,
+    boolean mayPrepareHaveFailed,
     List<ShortIsr> shortIsrs,
     List<LostOnAll> lostOnAll,
     Long completedMs,
@@ -249,6 +252,7 @@ public record Outlook(
         abandoned,
         missing,
         isMarkerPending && other == reason,
+        mayPrepareHaveFailed && other == reason,
         other == reason ? shortIsrs : List.of(),
         other == reason ? lostOnAll : List.of(),
         other == reason ? completedMs : null,

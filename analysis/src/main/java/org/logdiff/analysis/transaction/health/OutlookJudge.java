@@ -427,7 +427,7 @@ public final class OutlookJudge {
     if (isRunning() && Coordinators.isEpochExhausted(entry) && hasOnlyRunningTransaction()) { // w
       return Reason.EPOCH_EXHAUSTED;
     }
-    if (isRunning() && entry.timeoutAtMs() == Long.MAX_VALUE) { // i
+    if (isUndecided() && entry.timeoutAtMs() == Long.MAX_VALUE) { // i
       return Reason.NO_TIMEOUT;
     }
     if (isRunning() && !data.has(Sign.COMPACTED_AFTER) && beganOutsideAnyTransaction()) { // a, l
@@ -451,7 +451,39 @@ public final class OutlookJudge {
     if (isRunning() && isOfCompletedTransaction()) { // f, g
       return isSurelyNewerThan(owners.completedMs()) ? Reason.FINISHED : mayBeBehind();
     }
-    return isRunning() ? Reason.RUNNING : Reason.ENDING; // k, h
+    return isUndecided() ? Reason.RUNNING : Reason.ENDING; // k, h
+  }
+
+  private boolean isUndecided() {
+    return isRunning() || (isEnding() && mayPrepareHaveFailed());
+  }
+
+  /**
+   * After a failed append the coordinator goes on from Ongoing, although the entry stays in its log
+   * and may be replicated later ({@code TransactionStateManager.appendTransactionToLog}, Kafka
+   * 4.2.1).
+   */
+  private boolean mayPrepareHaveFailed() {
+    return mayStillWriteMarker()
+        && (!entry.isReplicated() || hasTooFewCopies() || isIgnoredByCoordinator());
+  }
+
+  /** An append fails if the ISR shrinks below its minimum, even if the high watermark moves on. */
+  private boolean hasTooFewCopies() {
+    return !evidence.coordinators().isClusterStopped()
+        && evidence
+            .coordinators()
+            .shortIsr(entry.log().partition())
+            .filter(isr -> !isr.isr().isEmpty())
+            .filter(isr -> entry.sightings().size() <= isr.isr().size())
+            .isPresent();
+  }
+
+  /** Nothing holds up the marker, and it is too early for the abort that would show a failure. */
+  private boolean isIgnoredByCoordinator() {
+    return evidence.shortIsr().isEmpty()
+        && isPast(entry.lastUpdateMs())
+        && !isPast(entry.timeoutAtMs());
   }
 
   private boolean isLate() {
@@ -464,7 +496,7 @@ public final class OutlookJudge {
       return List.of();
     }
     // Once the Prepare entry is replicated, the markers are sent whatever happens to its partition.
-    boolean needsEntry = isRunning() || (isEnding() && (!entry.isReplicated() || isLate()));
+    boolean needsEntry = isUndecided() || (isEnding() && isLate());
     // The metadata log of a stopped broker can be far older than the transaction.
     long writtenMs =
         Math.max(evidence.age().lastWriteMs(), entry == null ? -1 : entry.lastUpdateMs());
@@ -647,8 +679,8 @@ public final class OutlookJudge {
   }
 
   private boolean isPast(long dueMs) {
-    return evidence.age().asOfMs() > dueMs + GRACE_MS
-        || log.currentAsOfMs(data.producerId()) > dueMs + GRACE_MS;
+    return evidence.age().asOfMs() - GRACE_MS > dueMs
+        || log.currentAsOfMs(data.producerId()) - GRACE_MS > dueMs;
   }
 
   private boolean isTooOld() {
@@ -680,14 +712,12 @@ public final class OutlookJudge {
         (isEnding() && entry.producerEpoch() > data.epoch())
             || ((isEnding() || reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
                 && owners.isMarkerDue());
-    // The next coordinator may lack an entry that is not replicated, and decide otherwise.
-    boolean mayBeTruncated = reason == Reason.COORDINATOR_OFFLINE && !entry.isReplicated();
-    return isDecided && !mayBeTruncated ? outcomeOfOwners() : null;
+    return isDecided && !mayPrepareHaveFailed() ? outcomeOfOwners() : null;
   }
 
   private Outlook outlook(Reason reason, Optional<End> end, List<LostOnAll> lost) {
     boolean isThisOne =
-        isRunning()
+        isUndecided()
             && EnumSet.of(
                     Reason.RUNNING,
                     Reason.BELOW_MIN_ISR,
@@ -701,12 +731,13 @@ public final class OutlookJudge {
                 .contains(reason);
     boolean hasDeadline =
         listsPartition()
-            && entry.status() == TransactionStatus.ONGOING
+            && (entry.status() == TransactionStatus.ONGOING
+                || (end.isEmpty() && mayPrepareHaveFailed()))
             && entry.timeoutAtMs() != Long.MAX_VALUE
             && evidence.recheck() != Recheck.ENDED
             && !STRANDED.contains(reason)
             && !(isEntryOutdated && (reason == Reason.ENTRY_OLDER || reason == Reason.TOO_OLD))
-            && (isRunning() || entry.producerEpoch() > data.epoch());
+            && (isUndecided() || entry.producerEpoch() > data.epoch());
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();
     boolean isOfEnd =
@@ -727,7 +758,8 @@ public final class OutlookJudge {
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
         hasDeadline
-            && (reason == Reason.COORDINATOR_LATE || ongoingUntilMs() > entry.timeoutAtMs()),
+            && ((reason == Reason.COORDINATOR_LATE && isPast(entry.timeoutAtMs()))
+                || ongoingUntilMs() > entry.timeoutAtMs()),
         known(end.map(End::markerMs).orElse(isOfEnd ? owners.completedMs() : lastEntryMs)),
         outcome,
         !isThisOne
@@ -738,7 +770,8 @@ public final class OutlookJudge {
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
             : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing,
-        isEnding() && COORDINATED.contains(reason),
+        isEnding() && !isUndecided() && COORDINATED.contains(reason),
+        isThisOne && mayPrepareHaveFailed(),
         hasDeadline && JOINED.contains(reason) ? blockedCoordinator() : shortIsrs(reason),
         lost,
         reason == Reason.BELOW_MIN_ISR ? known(owners.lastCompleteEntryMs()) : null,

@@ -1046,11 +1046,13 @@ class TransactionSurveyTest {
     assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));
     assertEquals(check, steps(Comparison.resultOf(compare(begun(2).goesOn(HOUR))).plan()));
     assertOutlook(
-        Reason.ENDING, List.of(Note.WAIT_FOR_TRANSACTION), begun(2).entry(PREPARE_COMMIT, 1, 12));
+        Reason.ENDING,
+        List.of(Note.WAIT_FOR_TRANSACTION),
+        begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays());
     assertOutlook(
         Reason.COORDINATOR_LATE,
         List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.CHECK_COORDINATOR),
-        begun(2).entry(PREPARE_COMMIT, 1, 12).goesOn(HOUR));
+        begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().goesOn(HOUR));
   }
 
   /** Rows x and y: waiting helps only if both partitions accept writes with acks=all. */
@@ -1134,11 +1136,58 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void aPrepareEntryIsAnOutcomeOnlyIfItsPartitionHasCommittedIt() throws IOException {
+    for (int protocol : List.of(0, 2)) {
+      for (TransactionStatus prepare : List.of(PREPARE_COMMIT, TransactionStatus.PREPARE_ABORT)) {
+        WrittenBroker without = begun(protocol).highWatermarkStays();
+        WrittenBroker with = begun(protocol).highWatermarkStays().entry(prepare, protocol / 2, 12);
+        for (WrittenBroker[] brokers :
+            new WrittenBroker[][] {{with}, {with, without}, {with, with, without}}) {
+          assertUndecided(Reason.RUNNING, brokers);
+          List<Path> logDirs = write(brokers).stream().flatMap(List::stream).toList();
+          assertEquals(
+              Optional.empty(),
+              TransactionCoordinatorLog.readAll(logDirs, 1)
+                  .transactionsOf(PRODUCER)
+                  .get(0)
+                  .isCommit());
+        }
+        // The checkpoints of a healthy cluster are some seconds old.
+        assertTrue(survey(with, with).blocked().get(0).worst().isMarkerPending());
+        assertEquals(Verdict.CONSISTENT, compare(with).verdict());
+        assertTrue(
+            survey(with.highWatermarkStays(), without).blocked().get(0).worst().isMarkerPending());
+      }
+    }
+  }
+
+  @Test
+  void theAppendOfAPrepareEntryBelowTheHighWatermarkMayHaveFailedToo() throws IOException {
+    Supplier<WrittenBroker> prepared =
+        () -> begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().running();
+    assertUndecided(Reason.BELOW_MIN_ISR, prepared.get().isr("__transaction_state", new Isr(1, 2)));
+    assertUndecided(Reason.COORDINATOR_LATE, prepared.get().goesOn(80));
+  }
+
+  private void assertUndecided(Reason reason, WrittenBroker... brokers) throws IOException {
+    SurveyReport report = survey(brokers);
+    Outlook outlook = report.blocked().get(0).worst();
+    assertEquals(reason, outlook.reason());
+    assertNull(outlook.isCommitted());
+    assertEquals(ms(70), outlook.abortsAtMs());
+    assertTrue(outlook.mayPrepareHaveFailed());
+    assertEquals(
+        Note.SAVE_OPEN_RECORDS,
+        steps(OpenTransactionResults.of(EvidenceView.shared(), report).plan()).get(0));
+  }
+
+  @Test
   void aPendingMarkerWaitsOnlyForTheIsrOfItsPartition() throws IOException {
     Supplier<WrittenBroker> committed =
         () ->
             begun(2)
                 .entry(PREPARE_COMMIT, 1, 12)
+                .highWatermarkStays()
                 .isr("foo", new Isr(3, 2))
                 .isr("__transaction_state", new Isr(3, 2));
     List<ActionType> restore = List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.RESTORE_ISR);
@@ -1159,7 +1208,7 @@ class TransactionSurveyTest {
 
     // The Prepare entry is replicated, so the markers are on their way.
     WrittenBroker sending = committed.get().running().isr("__transaction_state", new Isr(2, 3));
-    assertOutlook(Reason.ENDING, List.of(), sending, sending);
+    assertOutlook(Reason.ENDING, List.of(), sending, sending, sending);
     // The brokers of a stopped cluster have left the ISRs one after the other.
     assertOutlook(Reason.ENDING, List.of(), committed.get().isr("foo", new Isr(1, 2)));
   }
@@ -1177,7 +1226,8 @@ class TransactionSurveyTest {
   void nobodyIsToldToWriteTheMarkerThatTheCoordinatorIsSending() throws IOException {
     Plan plan =
         OpenTransactionResults.of(
-                EvidenceView.shared(), survey(begun(2).entry(PREPARE_COMMIT, 1, 12).goesOn(HOUR)))
+                EvidenceView.shared(),
+                survey(begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().goesOn(HOUR)))
             .plan();
     String words = PlanWords.of(plan.actions().get(0)).toString();
     assertTrue(words.contains("It writes the COMMIT marker by itself"), words);

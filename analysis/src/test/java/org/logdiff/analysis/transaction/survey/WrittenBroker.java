@@ -53,6 +53,7 @@ final class WrittenBroker {
   private Double uncleanElectionSeconds;
   private long nextOffset;
   private long nextStateOffset;
+  private Long stateHighWatermark;
   private long cleanedTo;
   private long logStartOffset;
   private int version;
@@ -188,6 +189,14 @@ final class WrittenBroker {
     return this;
   }
 
+  /**
+   * The checkpointed high watermark of the coordinator's partition stays below all later entries.
+   */
+  WrittenBroker highWatermarkStays() {
+    stateHighWatermark = nextStateOffset;
+    return this;
+  }
+
   /** The broker is copied while it runs. */
   WrittenBroker running() {
     isRunning = true;
@@ -306,6 +315,11 @@ final class WrittenBroker {
     for (String name :
         List.of("recovery-point-offset-checkpoint", "replication-offset-checkpoint")) {
       Files.writeString(logDir.resolve(name), "0\n1\nfoo 0 " + nextOffset + "\n");
+    }
+    if (stateHighWatermark != null) {
+      Files.writeString(
+          logDir.resolve("replication-offset-checkpoint"),
+          "0\n2\nfoo 0 " + nextOffset + "\n__transaction_state 0 " + stateHighWatermark + "\n");
     }
     for (int i = 0; i < statePartitions && nextStateOffset > 0; i++) {
       (i == 0 ? states : otherStates).writeTo(logDir, "__transaction_state-" + i);
