@@ -225,14 +225,14 @@ public final class TransactionListing {
 
     Optional<FetchManifest> fetched =
         FetchManifest.in(view, replica.directory().toAbsolutePath().getParent());
-    Optional<ShortIsr> shortIsr =
-        ShortIsr.of(
-            held, metadata, GivenConfig.NONE.with(new FetchedCluster(fetched.stream().toList())));
+    GivenConfig described = GivenConfig.NONE.with(new FetchedCluster(fetched.stream().toList()));
+    Optional<ShortIsr> shortIsr = ShortIsr.of(held, metadata, described);
     placement =
         fetched
             .map(manifest -> manifest.partitions().get(held.toString()))
             .map(Placement::of)
-            .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE));
+            .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE))
+            .withCompactionOf(held.topic(), metadata, described);
     ReplicaFacts facts =
         pass.finish(
             new BrokerCopies(view, choice.logDirs(), () -> metadata)

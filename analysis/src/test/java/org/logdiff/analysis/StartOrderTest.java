@@ -20,6 +20,7 @@ import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.plan.words.SaveWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
@@ -139,14 +140,13 @@ class StartOrderTest {
   }
 
   @Test
-  void theTitleAsksForABackupIfNoOrderAvoidsAnUncleanElection() {
-    String step =
-        words(
-            facts(FIRST_IS_WRONG, offline(1, 2, 3)),
-            unclean(facts("k=1 | away 1 | away 2 | j=1", offline(3))),
-            unclean(facts("k=1 | away 2 | away 3 | j=1", offline(1))));
+  void committedRecordsAreSavedIfAnElectionCanBeUnclean() {
+    PartitionFacts wrong = facts(FIRST_IS_WRONG, offline(1, 2, 3));
+    PartitionFacts behind = unclean(facts("k=1 | away 1 | away 2 | j=1", offline(3)));
+    Action first =
+        Planner.of(Stream.of(wrong, behind).map(Planner::resultOf).toList()).actions().get(0);
 
-    assertTrue(step.contains("were compared, back up all replicas of foo-0"), step);
+    assertEquals(List.of("--tails", "--tail foo-0:1"), SaveWords.selection(first));
   }
 
   @Test
@@ -157,12 +157,9 @@ class StartOrderTest {
 
     Action clean = steps(wrong, one, other).findFirst().orElseThrow();
     assertEquals(1, clean.targets(Provision.BACK_UP_IF_ELECTION_IS_UNCLEAN).size());
-    assertEquals(List.of(), clean.targets(Provision.BACK_UP_BEFORE_START));
 
-    Action unclean = steps(wrong, unclean(one), unclean(other)).findFirst().orElseThrow();
-    assertEquals(1, unclean.targets(Provision.BACK_UP_BEFORE_START).size());
     // This one belongs to other actions.
-    assertEquals(List.of(), unclean.targets(Provision.PRODUCE_AGAIN));
+    assertEquals(List.of(), clean.targets(Provision.PRODUCE_AGAIN));
   }
 
   @Test
@@ -181,7 +178,8 @@ class StartOrderTest {
                 report(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)),
             List.of(),
             List.of());
-    String step = PlanWords.of(Comparison.resultOf(report).plan().actions().get(0)).toString();
+    String step =
+        PlanWords.of(Comparison.resultOf(report).plan().steps().get(0).actions().get(0)).toString();
 
     assertEquals(List.of(), report.partitions().get(1).findings());
     assertTrue(step.contains("In that case start kafka3, then kafka1, then kafka2."), step);

@@ -99,6 +99,12 @@ public final class Assessment {
         .anyMatch(unknown -> unknown.kind().equals("segment-borders"));
   }
 
+  public boolean isOfSlimCopy() {
+    return replicas.stream()
+        .map(AssessedReplica::directory)
+        .anyMatch(each -> each != null && facts.copies().holding(each).isPresent());
+  }
+
   public boolean isCompared() {
     return facts.replicas().size() > 1;
   }
@@ -420,15 +426,32 @@ public final class Assessment {
         .max();
   }
 
+  /** Whether the settings show that the topic is compacted, or a cleaner has passed a replica. */
+  public boolean isCompacted() {
+    return settings(ConfigKey.CLEANUP_POLICY).anyMatch(each -> each.value().contains("compact"))
+        || facts.replicas().stream().anyMatch(each -> each.cleanedTo() != null);
+  }
+
+  /**
+   * The same, or the topic's own settings are unknown. They come from the same sources as its
+   * placement.
+   */
+  public boolean mayBeCompacted() {
+    return isCompacted()
+        || settings(ConfigKey.CLEANUP_POLICY)
+            .noneMatch(each -> each.isOfTopic() || placement().isKnown());
+  }
+
   public boolean isCompactionPaused() {
     return settings(ConfigKey.MIN_COMPACTION_LAG_MS)
         .anyMatch(setting -> KafkaCommands.isPause(setting.name(), setting.value()));
   }
 
-  /** Whether the pause of one of logdiff's plans is in force. */
+  /** Whether the pause of one of logdiff's plans is in force. Only a comparison can end it. */
   public boolean isPausedByPlan() {
-    return settings(ConfigKey.MIN_COMPACTION_LAG_MS)
-        .anyMatch(setting -> CompactionPause.isOwn(setting.name(), setting.value()));
+    return !facts.comparison().settings().isEmpty()
+        && settings(ConfigKey.MIN_COMPACTION_LAG_MS)
+            .anyMatch(setting -> CompactionPause.isOwn(setting.name(), setting.value()));
   }
 
   /** By name, the compaction lags that the topic itself had before any pause. */
@@ -458,7 +481,7 @@ public final class Assessment {
   }
 
   private Stream<ReplicaEvidence.Setting> settings(ConfigKey key) {
-    return facts.comparison().settings().stream()
+    return Stream.concat(facts.comparison().settings().stream(), placement().compaction().stream())
         .filter(setting -> setting.name().equals(key.kafkaName()));
   }
 

@@ -343,10 +343,10 @@ public record Detail(
         && !has(Fact.COMMITTED);
   }
 
-  /** Whether an abort may discard records that have to be saved, at a time that is not known. */
-  public boolean mayTimeOutUnseen() {
-    return timeout == null
-        && (has(Fact.MAY_BEGIN_EARLIER)
+  /** Whether a coordinator may abort the open records while nobody acts, at a known time or not. */
+  public boolean mayTimeOut() {
+    return timeout != null
+        || (has(Fact.MAY_BEGIN_EARLIER)
             || (has(Fact.COORDINATOR_MAY_BE_DOWN) && endsWhenCoordinatorIsBack()));
   }
 

@@ -10,12 +10,18 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
@@ -37,6 +43,8 @@ import org.logdiff.format.TopicPartition;
  * @param areAllStopped whether the log dirs of all compared replicas have the clean shutdown marker
  * @param forecast present if an election is in sight, and the logs were opened for it
  * @param brokers by node id, what {@code BrokerCopies} says of the examined brokers
+ * @param compaction the topic's cleanup policy and compaction lags, for a command that compares no
+ *     replicas
  */
 public record Placement(
     List<Integer> replicas,
@@ -51,7 +59,8 @@ public record Placement(
     boolean areAllStopped,
     FollowerReads followerReads,
     @JsonIgnore Optional<ElectionForecast> forecast,
-    @JsonIgnore Map<Integer, Presence> brokers) {
+    @JsonIgnore Map<Integer, Presence> brokers,
+    @JsonIgnore List<ReplicaEvidence.Setting> compaction) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
@@ -60,6 +69,7 @@ public record Placement(
     followerReads = Objects.requireNonNullElse(followerReads, FollowerReads.UNKNOWN);
     forecast =
         Objects.requireNonNullElse(forecast, Optional.empty()); // slim copies do not store it
+    compaction = Objects.requireNonNullElse(compaction, List.of());
     brokers = brokers == null ? Map.of() : Map.copyOf(brokers);
   }
 
@@ -86,7 +96,8 @@ public record Placement(
         false,
         FollowerReads.UNKNOWN,
         Optional.empty(),
-        Map.of());
+        Map.of(),
+        List.of());
   }
 
   /**
@@ -112,7 +123,8 @@ public record Placement(
         areAllStopped,
         followerReads,
         forecast,
-        brokers);
+        brokers,
+        compaction);
   }
 
   public Placement withAllStopped(boolean areStopped) {
@@ -129,7 +141,8 @@ public record Placement(
         areStopped,
         followerReads,
         forecast,
-        brokers);
+        brokers,
+        compaction);
   }
 
   public Placement with(Optional<ElectionForecast> next) {
@@ -146,7 +159,8 @@ public record Placement(
         areAllStopped,
         followerReads,
         next,
-        brokers);
+        brokers,
+        compaction);
   }
 
   public Placement with(FollowerReads reads) {
@@ -163,7 +177,8 @@ public record Placement(
         areAllStopped,
         reads,
         forecast,
-        brokers);
+        brokers,
+        compaction);
   }
 
   /** Adds whether a broker runs, if its node id is known. */
@@ -183,7 +198,8 @@ public record Placement(
         areAllStopped,
         followerReads,
         forecast,
-        known);
+        known,
+        compaction);
   }
 
   /** Adds whether the brokers of these replicas run. */
@@ -194,6 +210,37 @@ public record Placement(
       placement = placement.with(replica.nodeId(), replica.copy());
     }
     return placement;
+  }
+
+  /** With the settings that a pause of compaction depends on. */
+  public Placement withCompactionOf(String topic, ClusterMetadataLog metadata, GivenConfig given) {
+    TopicConfiguration configuration =
+        TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), false);
+    ReplicaConfig config = configuration.last(Optional.of(leader).filter(node -> node >= 0));
+    List<ReplicaEvidence.Setting> settings =
+        Stream.of(
+                ConfigKey.CLEANUP_POLICY,
+                ConfigKey.MIN_COMPACTION_LAG_MS,
+                ConfigKey.MAX_COMPACTION_LAG_MS)
+            .map(config::value)
+            .filter(value -> value.certainty() != ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT)
+            .map(value -> ReportedSettings.of(value, configuration))
+            .toList();
+    return new Placement(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        isUnderStrimzi,
+        areAllStopped,
+        followerReads,
+        forecast,
+        brokers,
+        settings);
   }
 
   private static Placement latest(
@@ -287,7 +334,8 @@ public record Placement(
             areAllStopped,
             followerReads,
             forecast,
-            brokers);
+            brokers,
+            compaction);
   }
 
   /** By node id, when it left if that is known. */

@@ -363,6 +363,7 @@ public final class Checkup {
         checked.findings().isEmpty()
             ? checked.placement()
             : Placement.of(source.partition(), job.metadata(), request.config())
+                .withCompactionOf(source.partition().topic(), job.metadata(), request.config())
                 .with(
                     source.logDir().nodeId(),
                     job.coordinator().copies().settled(source).logDir().copy());

@@ -27,8 +27,10 @@ public final class Action {
   /** Null until the ISRs are known. */
   private final Stop stop;
 
+  private final boolean isPrecaution;
+
   Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
-    this(type, phase, broker, targets, List.of(), List.of(), null, null);
+    this(type, phase, broker, targets, List.of(), List.of(), null, null, false);
   }
 
   private Action(
@@ -39,7 +41,9 @@ public final class Action {
       List<Broker> started,
       List<Broker> leftStopped,
       ApplicationQuestion question,
-      Stop stop) {
+      Stop stop,
+      boolean isPrecaution) {
+    this.isPrecaution = isPrecaution;
     this.stop = stop;
     this.question = question;
     this.started = started;
@@ -71,12 +75,14 @@ public final class Action {
 
   /** The same action, beginning with the start of some brokers and not of others. */
   Action after(List<Broker> toStart, List<Broker> notToStart) {
-    return new Action(type, phase, broker, targets, toStart, notToStart, question, stop);
+    return new Action(
+        type, phase, broker, targets, toStart, notToStart, question, stop, isPrecaution);
   }
 
   /** The same action for some of its targets. */
   Action only(List<Target> some) {
-    return new Action(type, phase, broker, some, started, leftStopped, question, stop);
+    return new Action(
+        type, phase, broker, some, started, leftStopped, question, stop, isPrecaution);
   }
 
   /** The same action for the partitions of one application. */
@@ -87,11 +93,28 @@ public final class Action {
                 target ->
                     target.assessment().application().equals(Optional.of(asked.application())))
             .toList();
-    return new Action(type, phase, broker, own, started, leftStopped, asked, stop);
+    return new Action(type, phase, broker, own, started, leftStopped, asked, stop, isPrecaution);
+  }
+
+  Action asPrecaution() {
+    return new Action(type, phase, broker, targets, started, leftStopped, question, stop, true);
+  }
+
+  /** Whether it is one of a step's {@linkplain Plan.Step#precautions precautions}. */
+  public boolean isPrecaution() {
+    return isPrecaution;
+  }
+
+  /** That of its type, unless it also starts a broker, which can truncate records. */
+  public ActionType.Effect effect() {
+    return operations().stream().anyMatch(Operation::starts)
+        ? ActionType.Effect.DESTROYS
+        : type.effect();
   }
 
   Action with(Stop known) {
-    return new Action(type, phase, broker, targets, started, leftStopped, question, known);
+    return new Action(
+        type, phase, broker, targets, started, leftStopped, question, known, isPrecaution);
   }
 
   /** Present if the action stops or restarts some brokers of a cluster that may be running. */

@@ -11,7 +11,10 @@ public sealed interface ActionType
     NONE,
     /** It can be undone, or costs no record. */
     CHANGES,
-    /** Records can be gone from the cluster afterwards. */
+    /**
+     * Records or committed offsets can be gone, hidden or replaced afterwards. {@link Stake} says
+     * which.
+     */
     DESTROYS
   }
 

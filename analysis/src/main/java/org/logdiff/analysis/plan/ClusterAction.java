@@ -28,11 +28,11 @@ public enum ClusterAction implements ActionType {
   /** Strimzi's Topic Operator would revert the pause, and notice the missing replica. */
   PAUSE_RECONCILIATION(Phase.PAUSE_OPERATOR, Effect.CHANGES),
   /** The controller would elect a replica that lacks records of another one. */
-  ELECT_COMPLETE_REPLICA(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
+  ELECT_COMPLETE_REPLICA(Phase.START_CLUSTER, Effect.DESTROYS, START_SIMULATED),
   /** No order of starts keeps all records, so a short replica gets the batches that it lacks. */
   COPY_LOG_TAILS(Phase.COPY_LOG_TAILS, Effect.CHANGES, BROKER_STOPPED),
   /** No broker runs, and the order of starting decides which records are kept. */
-  START_IN_ORDER(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
+  START_IN_ORDER(Phase.START_CLUSTER, Effect.DESTROYS, START_SIMULATED),
   MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),
   /** Answer the question that tells which replica is correct. */
   DECIDE(Phase.QUESTION, Effect.NONE),
@@ -56,9 +56,9 @@ public enum ClusterAction implements ActionType {
   EXPORT_RECORDS(Phase.EXPORT, Effect.NONE),
   /** A rebuild rests on the operator's statement, and destroys the better data if that is false. */
   SAVE_VALUES(Phase.EXPORT, Effect.NONE),
-  CATCH_UP(Phase.CATCH_UP, Effect.CHANGES, START_SIMULATED),
+  CATCH_UP(Phase.CATCH_UP, Effect.DESTROYS, START_SIMULATED),
   /** The rebuild would leave fewer in-sync replicas than min.insync.replicas. */
-  WIDEN_ISR(Phase.CATCH_UP, Effect.CHANGES),
+  WIDEN_ISR(Phase.CATCH_UP, Effect.DESTROYS),
   REBUILD_BY_REASSIGNMENT(
       Phase.REBUILD,
       Effect.DESTROYS,
@@ -107,9 +107,9 @@ public enum ClusterAction implements ActionType {
       Precondition.DISPUTED_VALUES_SAVED,
       KEYS_NOT_WRITTEN_SINCE),
   /** The application's owner chooses among the replicas' values, and writes them again. */
-  CHOOSE_VALUES(Phase.WRITE, Effect.CHANGES, COPIES_SAVED, ALL_REPLICAS_IN_ISR),
+  CHOOSE_VALUES(Phase.WRITE, Effect.DESTROYS, COPIES_SAVED, ALL_REPLICAS_IN_ISR),
   /** No replica is correct, and writing keys again does not help: somebody picks one to keep. */
-  CHOOSE_REPLICA(Phase.WRITE, Effect.NONE, COPIES_SAVED),
+  CHOOSE_REPLICA(Phase.WRITE, Effect.DESTROYS, COPIES_SAVED),
   ABORT_TRANSACTION(
       Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING),
   /** Every replica lacks the COMMIT marker, so it is written again at the end of the log. */

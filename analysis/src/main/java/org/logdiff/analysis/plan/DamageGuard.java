@@ -15,18 +15,19 @@ final class DamageGuard {
   private DamageGuard() {}
 
   /** The pause precedes the other steps, because some of those wake the cleaner for all topics. */
-  static Plan appliedTo(Plan plan) {
+  static List<Plan.Step> appliedTo(List<Plan.Step> draft) {
+    List<Action> planned = draft.stream().flatMap(step -> step.actions().stream()).toList();
     List<Assessment> damaged =
-        plan.actions().stream()
+        planned.stream()
             .filter(action -> action.type() == SpaceAction.CHECK_DAMAGE)
             .flatMap(action -> action.assessments().stream())
             .toList();
     if (damaged.isEmpty()) {
-      return plan;
+      return draft;
     }
     Set<String> topics = damaged.stream().map(Assessment::topic).collect(Collectors.toSet());
     List<Action> actions = new ArrayList<>();
-    for (Action action : plan.actions()) {
+    for (Action action : planned) {
       List<Target> allowed =
           action.targets().stream()
               .filter(
@@ -45,8 +46,7 @@ final class DamageGuard {
           action(ClusterAction.PAUSE_COMPACTION, unpaused));
       actions.add(action(ClusterAction.RESUME_COMPACTION, unpaused));
     }
-    return new Plan(
-        actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList());
+    return actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList();
   }
 
   private static boolean hastens(ActionType type) {

@@ -1,11 +1,6 @@
 package org.logdiff.analysis.plan;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 
 /**
@@ -24,28 +19,7 @@ final class EarlyStarts {
    */
   static List<Action> fitted(List<Action> actions) {
     EarlyStarts starts = new EarlyStarts(actions);
-    return Stream.concat(
-            actions.stream().map(starts::withAllowedOrder), starts.copyBeforeElection().stream())
-        .toList();
-  }
-
-  /** The election's own step copies only the partitions that it elects in. */
-  private Optional<Action> copyBeforeElection() {
-    Set<String> copied = new HashSet<>();
-    targets(ClusterAction.ELECT_COMPLETE_REPLICA).forEach(each -> copied.add(each.partition()));
-    if (copied.isEmpty()) {
-      return Optional.empty();
-    }
-    Note copy = Note.COPY_BEFORE_ELECTION;
-    List<Target> others = new ArrayList<>();
-    for (Target target : targets(ClusterAction.KEEP_STOPPED)) {
-      if (target.assessment().topicPartition().isPresent() && copied.add(target.partition())) {
-        others.add(target.as(ClusterAction.KEEP_STOPPED, copy));
-      }
-    }
-    return others.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Action(copy, copy.phase(), null, others));
+    return actions.stream().map(starts::withAllowedOrder).toList();
   }
 
   /**
@@ -78,12 +52,5 @@ final class EarlyStarts {
         || action.type() == ClusterAction.COPY_LOG_TAILS
         || (action.type() == ClusterAction.KEEP_STOPPED
             && order.contains(action.broker().nodeId()));
-  }
-
-  private List<Target> targets(ActionType type) {
-    return actions.stream()
-        .filter(action -> action.type() == type)
-        .flatMap(action -> action.targets().stream())
-        .toList();
   }
 }

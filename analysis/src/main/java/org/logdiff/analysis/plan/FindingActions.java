@@ -134,9 +134,7 @@ final class FindingActions {
   void addAll() {
     for (Finding finding : assessment.findings()) {
       if (isLackedByAll(assessment, finding)) {
-        if (finding.detail().timeout() != null) {
-          actions.add(Note.SAVE_OPEN_RECORDS, null, List.of(finding));
-        }
+
         if (!assessment.facts().comparison().coverage().hasAllReplicas()) {
           actions.add(Note.FIND_OTHER_REPLICAS, null, List.of(finding));
         }
@@ -307,7 +305,6 @@ final class FindingActions {
   private static boolean isOfPartition(ActionType type) {
     return type == SAVE_COPIES
         || type == Note.HOLD_PRODUCER
-        || type == Note.SAVE_OPEN_RECORDS
         || type == Note.DECIDE_BEFORE_COORDINATOR
         || type == Note.WAIT_FOR_TRANSACTION
         || type == Note.SIMULATE_ALL_STARTS
@@ -376,7 +373,9 @@ final class FindingActions {
       case UNFINISHED_SWAP, SNAPSHOT_BEYOND_LOG_END, RECOVERY_POINT_BEYOND_LOG_END ->
           List.of(Note.COPY_WHEN_STOPPED);
       case MARKER_LOST_ON_ALL_REPLICAS ->
-          hasWrongOutcome(finding) ? ofWrongOutcome(finding) : ofOpenTransaction(finding.detail());
+          hasWrongOutcome(finding)
+              ? List.of(Note.CORRECT_WRONG_OUTCOMES)
+              : ofOpenTransaction(finding.detail());
       case START_SKIPS_MARKER -> List.of(Note.START_LEADERS_FIRST);
       case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding.detail());
       case LONG_RUNNING_TRANSACTION ->
@@ -409,7 +408,7 @@ final class FindingActions {
       case DAMAGED_METADATA_SNAPSHOT -> List.of(REPLACE_METADATA_SNAPSHOT);
       case DAMAGED_PARTITION_METADATA -> List.of(WRITE_PARTITION_METADATA);
       case DAMAGED_META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);
-      case LOG_START_BEYOND_LOG_END -> List.of(KEEP_STOPPED, SAVE_COPIES, CORRECT_LOG_START);
+      case LOG_START_BEYOND_LOG_END -> List.of(KEEP_STOPPED, CORRECT_LOG_START);
       case DUPLICATE_PARTITION_DIRECTORY -> List.of(ofDuplicate(finding));
       case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
       case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
@@ -443,9 +442,7 @@ final class FindingActions {
 
   private List<ActionType> ofOpenTransaction(Detail detail) {
     List<ActionType> types = new ArrayList<>();
-    if (detail.timeout() != null || detail.mayTimeOutUnseen()) {
-      types.add(Note.SAVE_OPEN_RECORDS);
-    }
+
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
       // To stop a producer that runs a later transaction would abort the older records too.
       types.add(detail.has(Fact.MAY_BEGIN_EARLIER) ? Note.ASK_COORDINATOR : Note.HOLD_PRODUCER);
@@ -526,12 +523,6 @@ final class FindingActions {
     return isOnlyWay ? List.of(ABORT_TRANSACTION) : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
   }
 
-  private static List<ActionType> ofWrongOutcome(Finding finding) {
-    return finding.detail().has(Fact.TRANSACTION_IS_GONE)
-        ? List.of(Note.CORRECT_WRONG_OUTCOMES)
-        : List.of(Note.SAVE_WRONG_OUTCOMES, Note.CORRECT_WRONG_OUTCOMES);
-  }
-
   private static Note ofStalledCleaner(Finding finding) {
     if (finding.detail().has(Fact.CLEANER_WAITS_FOR_TRANSACTION)) {
       return Note.LIST_TRANSACTIONS;
@@ -564,14 +555,14 @@ final class FindingActions {
       case APPENDS_BEHIND_DAMAGE -> List.of(COPY_AGAIN, SAVE_COPIES, REBUILD_INDEXES);
       case MALFORMED_CHECKPOINT -> List.of(MOVE_CHECKPOINT);
       case METADATA_TRUNCATED, METADATA_GAP, NO_METADATA_SNAPSHOT, DAMAGED_METADATA, CUT_SNAPSHOT ->
-          List.of(SAVE_COPIES, REPLACE_METADATA_LOG);
+          List.of(REPLACE_METADATA_LOG);
       case DAMAGED_SPARE_SNAPSHOT, CUT_SPARE_SNAPSHOT -> List.of(MOVE_METADATA_SNAPSHOT);
       case QUORUM_STATE -> List.of(MOVE_QUORUM_STATE);
       case BOOTSTRAP_CHECKPOINT, DOUBTFUL_BOOTSTRAP_CHECKPOINT ->
           List.of(MOVE_BOOTSTRAP_CHECKPOINT);
       case METADATA_VERSION -> List.of(Note.USE_LAST_RELEASE);
       case OTHER_CLUSTER_ID -> List.of(WRITE_CLUSTER_ID);
-      case LEADER_LACKS_METADATA, NO_ELECTABLE_VOTER -> List.of(SAVE_COPIES, RESTORE_QUORUM);
+      case LEADER_LACKS_METADATA, NO_ELECTABLE_VOTER -> List.of(RESTORE_QUORUM);
       case UNKNOWN_TOPIC, METADATA_IS_GONE, STRAY_OF_UNKNOWN_TOPIC ->
           List.of(Note.FIND_METADATA, RECREATE_TOPICS);
       case TOPIC_NOT_CONFIRMED -> List.of(Note.FIND_METADATA);
@@ -622,7 +613,7 @@ final class FindingActions {
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
           List.of(Note.COPY_WHEN_STOPPED);
       case FATAL_PRODUCER_SNAPSHOT -> List.of(MOVE_PRODUCER_SNAPSHOT);
-      case LOG_START_BEYOND_END -> List.of(SAVE_COPIES, CORRECT_LOG_START);
+      case LOG_START_BEYOND_END -> List.of(CORRECT_LOG_START);
       case NO_TOPIC_ID, OTHER_TOPIC_ID -> List.of(WRITE_PARTITION_METADATA);
       case SHORT_FUTURE_LOG -> List.of(MOVE_FUTURE_DIRECTORY);
       case STRAY_HOLDS_RECORDS, DELETE_DIRECTORY_HOLDS_RECORDS -> List.of(RESTORE_STRAY_DIRECTORY);

@@ -51,7 +51,8 @@ public enum NeededFact {
   BACKUP_IS_COMPLETE(CHECK),
   NO_NEWER_VALUE(CHECK),
   ALL_REPLICAS_IN_ISR(CHECK),
-  REPLICAS_AGREE(CHECK),
+  /** The replicas agree, or the marker for which compaction was paused has turned out right. */
+  PAUSE_IS_NOT_NEEDED(CHECK, OWNER),
   BROKER_IS_STOPPED(CHECK),
   BROKER_CANNOT_BE_ELECTED(CHECK),
   QUORUM_HAS_THE_METADATA(CHECK),
@@ -136,13 +137,16 @@ public enum NeededFact {
         .toList();
   }
 
-  /** Empty for a step that can cost no record. */
+  /** Empty for a step that asks for the missing proof itself, or can cost no record. */
   static List<NeededFact> of(ActionType type) {
     if (type instanceof ClusterAction action) {
       return onCluster(action);
     }
     if (type instanceof FileAction action) {
       return onFiles(action);
+    }
+    if (type == Note.RELEASE_CONSUMERS) {
+      return List.of(SAME_TOPIC, NO_REPLICA_HAS_MARKER, NO_TRANSACTION_RUNS);
     }
     return type instanceof SpaceAction action ? forSpace(action) : List.of();
   }
@@ -220,7 +224,7 @@ public enum NeededFact {
       case START_BROKER, START_IN_ORDER, ELECT_COMPLETE_REPLICA, CATCH_UP ->
           List.of(START_LOSES_NOTHING_ELSE);
       case COPY_LOG_TAILS -> List.of(FILES_ARE_AT_FAULT, BROKER_IS_STOPPED);
-      case RESUME_COMPACTION -> List.of(REPLICAS_AGREE);
+      case RESUME_COMPACTION -> List.of(PAUSE_IS_NOT_NEEDED);
       default -> List.of();
     };
   }

@@ -31,4 +31,8 @@ public record Operation(Type type, Nodes nodes) {
       return new Operation(this, nodes);
     }
   }
+
+  boolean starts() {
+    return type == Type.START || type == Type.START_IN_ORDER || type == Type.START_WHEN_SAFE;
+  }
 }

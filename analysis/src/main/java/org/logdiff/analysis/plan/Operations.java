@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
 
 /** Decides which nodes an action stops, starts and waits for. */
 final class Operations {
@@ -58,6 +59,32 @@ final class Operations {
         .map(Operation::nodes)
         .filter(nodes -> !nodes.equals(Nodes.ALL))
         .findFirst();
+  }
+
+  /**
+   * The brokers that some actions start; empty if one of them leaves the choice to the operator.
+   */
+  static List<Broker> startedBy(List<Action> starts) {
+    List<List<Broker>> each = starts.stream().flatMap(Operations::startedBy).toList();
+    return each.contains(List.of())
+        ? List.of()
+        : each.stream().flatMap(List::stream).distinct().toList();
+  }
+
+  private static Stream<List<Broker>> startedBy(Action start) {
+    if (start.type() == Note.RESTORE_ISR) {
+      return Stream.of(
+          start.targets().stream()
+              .flatMap(target -> target.shortIsrs().stream())
+              .flatMap(isr -> isr.awaited().stream())
+              .distinct()
+              .map(node -> SafeElection.broker(node, start.assessments()))
+              .toList());
+    }
+    List<Operation> named = of(start).stream().filter(Operation::starts).toList();
+    return named.isEmpty()
+        ? Stream.of(List.of())
+        : named.stream().map(each -> each.nodes().brokers());
   }
 
   private List<Operation> of(ClusterAction type) {

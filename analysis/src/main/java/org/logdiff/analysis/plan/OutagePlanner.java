@@ -42,7 +42,7 @@ public final class OutagePlanner {
     add(ClusterAction.PAUSE_COMPACTION, toPause, steps);
     add(ClusterAction.RESUME_COMPACTION, toResume, steps);
     add(ClusterAction.RESUME_RECONCILIATION, underStrimzi(toResume), steps);
-    return new Result<>(report, List.of(), List.of(), List.of(), new Plan(steps));
+    return new Result<>(report, List.of(), List.of(), List.of(), Plan.of(steps, List.of()));
   }
 
   private static List<Assessment> underStrimzi(List<Assessment> partitions) {

@@ -87,7 +87,6 @@ final class PartitionPlanner {
     AssessedReplica replica = assessment.replicas().get(0);
     if (transaction.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)) {
       repair(replica, List.of());
-      actions.add(SAVE_COPIES, null, List.of());
     }
     new FindingActions(assessment, actions).add(transaction, replica);
   }

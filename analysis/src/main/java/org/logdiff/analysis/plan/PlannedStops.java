@@ -33,22 +33,23 @@ public final class PlannedStops {
   /** The same for a plan that is part of a report. */
   public static Plan addedTo(
       EvidenceView view, Plan plan, List<List<Path>> directories, GivenConfig given) {
-    return hasStop(plan) ? addedTo(plan, ClusterIsrs.read(view, directories, given)) : plan;
+    return hasStop(plan) ? plan.knowing(ClusterIsrs.read(view, directories, given)) : plan;
   }
 
-  static Plan addedTo(Plan plan, ClusterIsrs isrs) {
+  /** The last part of {@link PlanReview}. */
+  static List<Plan.Step> addedTo(List<Plan.Step> reviewed, ClusterIsrs isrs) {
     PlannedStops stops = new PlannedStops(isrs);
     List<Plan.Step> steps = new ArrayList<>();
-    for (Plan.Step step : plan.steps()) {
+    for (Plan.Step step : reviewed) {
       List<Action> alternatives = step.alternatives().stream().map(stops::withHarm).toList();
       List<Action> actions = new ArrayList<>();
       for (Action action : step.actions()) {
         actions.add(stops.withHarm(action));
         action.operations().forEach(stops::apply);
       }
-      steps.add(new Plan.Step(actions, alternatives));
+      steps.add(new Plan.Step(step.precautions(), actions, alternatives));
     }
-    return new Plan(steps);
+    return List.copyOf(steps);
   }
 
   private static boolean hasStop(Plan plan) {

@@ -62,13 +62,13 @@ public final class Planner {
 
   private static Plan of(List<Action> actions, List<Assessment> partitions) {
     return actions.isEmpty()
-        ? Plan.NONE
+        ? Plan.of(List.of(), partitions)
         : new Planner(
                 UntilAnswered.of(
                     StartOrder.addedTo(
                         KeySteps.savingAll(SharedProducers.keptRunningIn(actions)), partitions)),
                 partitions)
-            .plan();
+            .plan(partitions);
   }
 
   /**
@@ -148,7 +148,7 @@ public final class Planner {
     return action.broker() == null ? "" : action.broker().name();
   }
 
-  private Plan plan() {
+  private Plan plan(List<Assessment> partitions) {
     List<Action> sorted = new ArrayList<>(EarlyStarts.fitted(actions));
     sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
     // A broker starts with all its partitions, and so only once they are all ready for that.
@@ -208,7 +208,7 @@ public final class Planner {
                   together.stream().flatMap(this::byApplication).toList(), alternatives(first)));
       i += together.size();
     }
-    return new Plan(steps);
+    return Plan.of(steps, partitions);
   }
 
   private static void moveTo(Phase phase, ActionType type, List<Action> actions) {

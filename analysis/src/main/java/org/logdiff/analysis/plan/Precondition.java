@@ -33,6 +33,10 @@ public enum Precondition {
   /** The node is an observer, or a majority of the voters runs without it. */
   QUORUM_RUNS_WITHOUT_NODE,
   COMPARISON_CLEAN,
+  /**
+   * The application's team has seen that consumers get the right records after a marker by hand.
+   */
+  OUTCOME_CONFIRMED,
   /** On any replica that the action lets the cleaner or retention reach sooner. */
   NO_DAMAGED_BATCH,
   /** The file of {@code --disputed-keys} has every key on which the replicas differ. */

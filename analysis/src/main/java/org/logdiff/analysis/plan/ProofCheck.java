@@ -65,7 +65,10 @@ final class ProofCheck {
       case BACKUP_IS_COMPLETE -> checked(target, Precondition.COPIES_SAVED);
       case NO_NEWER_VALUE -> checked(target, Precondition.KEYS_NOT_WRITTEN_SINCE);
       case ALL_REPLICAS_IN_ISR -> checked(target, Precondition.ALL_REPLICAS_IN_ISR);
-      case REPLICAS_AGREE -> checked(target, Precondition.COMPARISON_CLEAN);
+      case PAUSE_IS_NOT_NEEDED ->
+          target.preconditions().contains(Precondition.OUTCOME_CONFIRMED)
+              ? Source.OWNER
+              : checked(target, Precondition.COMPARISON_CLEAN);
       case BROKER_IS_STOPPED -> checked(target, Precondition.BROKER_STOPPED);
       case BROKER_CANNOT_BE_ELECTED -> checked(target, Precondition.NOT_IN_ISR_OR_ELR);
       case QUORUM_HAS_THE_METADATA -> checked(target, Precondition.QUORUM_RUNS_WITHOUT_NODE);

@@ -28,7 +28,6 @@ import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
-import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
@@ -44,18 +43,9 @@ public enum Provision {
   PURGE_BY_ELECTION(ClusterAction.FINISH_PURGE),
   BEGINNING_IS_UNCONFIRMED(
       REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK, ClusterAction.FINISH_PURGE),
-  EXPORT_FROM_CLUSTER(
-      ClusterAction.ABORT_TRANSACTION,
-      Note.SAVE_OPEN_RECORDS,
-      Note.KEEP_COMMITTED_TRANSACTION,
-      Note.FIND_OUTCOME,
-      Note.CHECK_LATER_MARKER,
-      Note.SAVE_WRONG_OUTCOMES),
-  /**
-   * The cleaner removes the values that aborted records have replaced, unless it is known not to
-   * run.
-   */
-  SAVE_REPLACED_VALUES(Note.SAVE_WRONG_OUTCOMES),
+  EXPORT_FROM_CLUSTER(Note.SAVE_OPEN_RECORDS, Note.SAVE_WRONG_OUTCOMES),
+  /** The evidence is a slim copy. */
+  EXPORT_ON_BROKERS(EXPORT_FROM_CLUSTER.types),
   CORRECT_COMMITTED_OFFSETS(Note.CORRECT_WRONG_OUTCOMES),
   RESTORE_JOB_BEFORE_TIMEOUT(Note.WAIT_FOR_TRANSACTION, Note.FIND_OUTCOME),
   /** The plan has no step that waits for the running transaction, whose timeout may be ahead. */
@@ -72,8 +62,7 @@ public enum Provision {
   ADD_METADATA_LOG(Note.FIND_OUTCOME),
   ADD_CONTROLLERS(Note.FIND_OUTCOME),
   ADD_OTHER_PARTITIONS(Note.FIND_OUTCOME),
-  /** No coordinator is known to write the marker, and no earlier step saves the records. */
-  SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
+
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
   REBUILD_IF_COPY_IS_WHOLE(COPY_AGAIN),
   START_IS_UNSAFE(KEEP_STOPPED, START_BROKER),
@@ -88,7 +77,7 @@ public enum Provision {
   ELECT_ONLY_REPLICA(START_BROKER),
   ELECTION_CAN_BE_UNCLEAN(START_IN_ORDER),
   BACK_UP_IF_ELECTION_IS_UNCLEAN(START_IN_ORDER),
-  BACK_UP_BEFORE_START(START_IN_ORDER),
+
   ORDER_DECIDES_ON_TAIL(START_IN_ORDER),
   TAIL_AWAITS_ELECTION(Note.KEEP_UNCOMMITTED_TAIL),
   ORDER_AVOIDS_WRONG_LEADER(START_IN_ORDER),
@@ -139,6 +128,8 @@ public enum Provision {
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
+  PAUSE_FOR_DAMAGE(PAUSE_COMPACTION),
+  PAUSE_IF_COMPACTED(PAUSE_COMPACTION),
   END_EARLIER_PAUSE(RESUME_COMPACTION),
   ASK_ABOUT_OUTAGES(DECIDE),
   ASK_ABOUT_ELECTIONS(DECIDE),
@@ -204,17 +195,17 @@ public enum Provision {
           partition(Assessment::isFetched)
               .or(
                   target ->
-                      target.details().anyMatch(each -> each.has(Detail.Fact.FROM_RUNNING_BROKER)))
-              .and(target -> target.replicaOrFirst().broker().nodeId() != null)
-              .and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
+                      target.details().anyMatch(each -> each.has(Detail.Fact.FROM_RUNNING_BROKER)));
       case OFFER_PURGE ->
           partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
       case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
       case BEGINNING_IS_UNCONFIRMED ->
           finding(each -> each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING);
-      case SAVE_REPLACED_VALUES ->
-          finding(each -> each.detail().has(Detail.Fact.REPLACED_BY_COMMIT))
-              .and(partition(Provision::mayBeCompacted));
+      case EXPORT_ON_BROKERS -> partition(Assessment::isOfSlimCopy);
+      case PAUSE_FOR_DAMAGE -> finding(each -> each.kind() == FindingKind.DAMAGED_BATCH);
+      case PAUSE_IF_COMPACTED ->
+          partition(each -> !each.isCompacted())
+              .and(finding(each -> KindMeaning.of(each).isWorsenedByCompaction()).negate());
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case RESTORE_JOB_BEFORE_TIMEOUT ->
           target ->
@@ -274,14 +265,7 @@ public enum Provision {
               target
                   .details()
                   .anyMatch(each -> each.endsWhenCoordinatorIsBack() || each.waitsForCoordinator());
-      case SAVE_COMMITTED_RECORDS ->
-          target ->
-              target
-                  .details()
-                  .anyMatch(
-                      each ->
-                          !each.has(Detail.Fact.COORDINATOR_WRITES_MARKER)
-                              && each.timeout() == null);
+
       case COORDINATOR_WRITES_COMMIT ->
           target ->
               target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
@@ -307,8 +291,7 @@ public enum Provision {
         List<Broker> order = StartOrder.ifUnclean(action.assessments());
         yield partition(each -> StartOrder.losesRecordsIfUnclean(each, order));
       }
-      case BACK_UP_BEFORE_START ->
-          ELECTION_CAN_BE_UNCLEAN.rule(action).and(BACK_UP_IF_ELECTION_IS_UNCLEAN.rule(action));
+
       case TAIL_AWAITS_ELECTION -> finding(each -> each.detail().has(Detail.Fact.AWAITS_ELECTION));
       case ORDER_DECIDES_ON_TAIL ->
           partition(
@@ -484,15 +467,6 @@ public enum Provision {
   private static boolean electsOnly(Target target, List<Broker> brokers) {
     List<Broker> electable = target.leaders().electable();
     return !electable.isEmpty() && brokers.containsAll(electable);
-  }
-
-  private static boolean mayBeCompacted(Assessment partition) {
-    return partition.facts().comparison().settings().stream()
-        .noneMatch(
-            each ->
-                each.name().equals(ConfigKey.CLEANUP_POLICY.kafkaName())
-                    && each.isOfTopic()
-                    && !each.value().contains("compact"));
   }
 
   private static Predicate<Target> all(boolean applies) {

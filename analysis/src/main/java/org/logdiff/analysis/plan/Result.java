@@ -43,7 +43,7 @@ public final class Result<R> {
     this.partitions = List.copyOf(partitions);
     this.planned = List.copyOf(planned);
     this.ofStarts = List.copyOf(ofStarts);
-    this.plan = plan;
+    this.plan = plan.beside(partitions.stream().map(PartitionResult::assessment).toList());
     for (PartitionResult partition : partitions) {
       byName.putIfAbsent(partition.assessment().partition(), partition);
     }
@@ -93,7 +93,6 @@ public final class Result<R> {
   Result<R> knowing(ClusterIsrs known) {
     return known.equals(isrs)
         ? this
-        : new Result<>(
-            report, partitions, planned, ofStarts, PlannedStops.addedTo(plan, known), known);
+        : new Result<>(report, partitions, planned, ofStarts, plan.knowing(known), known);
   }
 }

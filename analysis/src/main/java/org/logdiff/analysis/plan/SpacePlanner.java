@@ -109,9 +109,9 @@ public final class SpacePlanner {
                 new Action(type, phaseOf(type, makesRoom), broker, List.copyOf(all.values()))));
     actions.sort(
         Comparator.comparingInt(SpacePlanner::rank).thenComparingLong(action -> -bytes(action)));
-    return DamageGuard.appliedTo(
-        new Plan(
-            actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList()));
+    return Plan.of(
+        actions.stream().map(action -> new Plan.Step(List.of(action), List.of())).toList(),
+        List.of());
   }
 
   private static Phase phaseOf(ActionType type, boolean makesRoom) {

@@ -1,9 +1,12 @@
 package org.logdiff.analysis.plan;
 
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
@@ -54,6 +57,30 @@ public record Target(
       List<String> files,
       List<Precondition> preconditions) {
     this(assessment, replica, findings, openTransactions, files, preconditions, null);
+  }
+
+  /** For an action on the whole partition that has no preconditions. */
+  static Target of(Assessment partition, List<Finding> findings) {
+    return new Target(partition, null, findings, List.of(), List.of(), List.of());
+  }
+
+  /** The same findings and transactions, for the save that precedes this target's action. */
+  Target toSave() {
+    return new Target(assessment, null, findings, openTransactions, List.of(), List.of());
+  }
+
+  /** With the findings and transactions of another target of the same action and partition. */
+  Target and(Target other) {
+    Set<Finding> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    return new Target(
+        assessment,
+        replica,
+        Stream.concat(findings.stream(), other.findings.stream()).filter(seen::add).toList(),
+        Stream.concat(openTransactions.stream(), other.openTransactions.stream())
+            .distinct()
+            .toList(),
+        files,
+        preconditions);
   }
 
   /** As in {@code foo-0}. */
@@ -121,7 +148,8 @@ public record Target(
 
   public Map<Long, Long> startOffsetsByProducer() {
     Map<Long, Long> byProducer = new HashMap<>();
-    EachMarker.in(findings)
+    EachMarker.in(findings).stream()
+        .filter(each -> each.producerId() != null)
         .forEach(each -> byProducer.merge(each.producerId(), startOffset(each), Math::min));
     open().forEach(each -> byProducer.merge(each.producerId(), each.firstOffset(), Math::min));
     return byProducer;

@@ -52,10 +52,10 @@ public final class WholeBrokerPlanner {
     if (referrals.isEmpty()) {
       return repair;
     }
-    List<Plan.Step> steps = new ArrayList<>(repair.steps());
+    List<Plan.Step> steps = new ArrayList<>(repair.draft());
     steps.add(0, new Plan.Step(referrals, List.of()));
     steps.sort(Comparator.comparing(step -> step.phase() != Phase.CHECK_FIRST));
-    return new Plan(steps);
+    return Plan.of(steps, List.of());
   }
 
   /** A broker that may be running gets no repair for its start, but the command to ask. */
@@ -97,17 +97,17 @@ public final class WholeBrokerPlanner {
   /** The brokers that the repair only needs to be running are made ready and started first. */
   private static Plan joined(Plan beforehand, Plan repair) {
     boolean startsCluster =
-        repair.steps().stream().anyMatch(step -> step.phase() == Phase.START_CLUSTER);
+        repair.draft().stream().anyMatch(step -> step.phase() == Phase.START_CLUSTER);
     List<Plan.Step> steps = new ArrayList<>();
-    repair.steps().stream().filter(step -> step.phase() == Phase.KEEP_STOPPED).forEach(steps::add);
-    beforehand.steps().stream()
+    repair.draft().stream().filter(step -> step.phase() == Phase.KEEP_STOPPED).forEach(steps::add);
+    beforehand.draft().stream()
         .filter(step -> step.phase() != Phase.REMARKS)
         .filter(step -> step.phase() != Phase.START || !startsCluster)
         .forEach(steps::add);
-    repair.steps().stream().filter(step -> step.phase() != Phase.KEEP_STOPPED).forEach(steps::add);
-    beforehand.steps().stream().filter(step -> step.phase() == Phase.REMARKS).forEach(steps::add);
+    repair.draft().stream().filter(step -> step.phase() != Phase.KEEP_STOPPED).forEach(steps::add);
+    beforehand.draft().stream().filter(step -> step.phase() == Phase.REMARKS).forEach(steps::add);
     steps.sort(Comparator.comparing(step -> step.phase() != Phase.CHECK_FIRST));
-    return new Plan(steps);
+    return Plan.of(steps, List.of());
   }
 
   /** Whether the plan starts a broker or rebuilds one of its replicas. */

@@ -106,7 +106,7 @@ public final class StatedPartition {
    * Each replica's log start offset and log end offset, as in {@code 0-20 0-15}. An LSO may stand
    * between them, as in {@code 0-4-20}.
    */
-  StatedPartition logs(String ranges) {
+  public StatedPartition logs(String ranges) {
     logs = ranges;
     return this;
   }

@@ -30,6 +30,8 @@ class NeededFactTest {
         Stream.of(ActionType.class.getPermittedSubclasses())
             .flatMap(family -> Stream.of(family.getEnumConstants()))
             .map(ActionType.class::cast)
+            // These steps ask for the proof themselves, and PlanReviewTest holds their saves.
+            .filter(type -> !(type instanceof Note) && type != ClusterAction.WIDEN_ISR)
             .filter(
                 type ->
                     type.effect() == ActionType.Effect.DESTROYS && NeededFact.of(type).isEmpty())

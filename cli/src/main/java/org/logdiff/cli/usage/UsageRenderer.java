@@ -253,8 +253,7 @@ public final class UsageRenderer {
     }
     List<Plan.Step> steps = report.plan().steps();
     boolean isCut = detail == Detail.SUMMARY && steps.size() > layout.steps() + 1;
-    new PlanSection(page)
-        .render(isCut ? new Plan(steps.subList(0, layout.steps())) : report.plan(), detail);
+    new PlanSection(page).renderFirst(isCut ? layout.steps() : steps.size(), report.plan(), detail);
     if (isCut) {
       page.heading(
           2, Style.FAINT, "--plan has " + (steps.size() - layout.steps()) + " more steps.");

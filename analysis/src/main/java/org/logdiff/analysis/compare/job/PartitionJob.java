@@ -15,6 +15,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.FollowerReads;
+import org.logdiff.analysis.assess.ReportedSettings;
 import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.check.account.CompactedLogStart;
 import org.logdiff.analysis.check.start.ReplicaStarts;
@@ -38,7 +39,6 @@ import org.logdiff.analysis.compare.impact.ExpiredEntries;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.compare.outline.OutlineReader;
 import org.logdiff.analysis.compare.risk.UncleanedDifferences;
-import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.invariant.ForeignLogs;
 import org.logdiff.analysis.invariant.StoppedBrokers;
@@ -451,14 +451,7 @@ public final class PartitionJob {
                   .map(e -> new ReplicaEvidence.LeaderEpoch(e.epoch(), e.startOffset()))
                   .toList(),
               configuration.last(replicas.get(r).nodeId()).values().stream()
-                  .map(
-                      v ->
-                          new ReplicaEvidence.Setting(
-                              v.key().kafkaName(),
-                              v.text(),
-                              v.from(),
-                              v.origin() == ConfigOrigin.TOPIC,
-                              configuration.valueToRestore(v.key()).orElse(null)))
+                  .map(v -> ReportedSettings.of(v, configuration))
                   .toList(),
               files.isEmpty() ? List.of() : files.get(r).after(work.request().manifest(), failures),
               work.witnesses().metadataVersion().orElse(null)));

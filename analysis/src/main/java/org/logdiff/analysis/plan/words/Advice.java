@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 
@@ -15,15 +16,19 @@ import org.logdiff.analysis.plan.Operation;
  * @param instructions in order
  * @param risk what it costs, or what can go wrong; null for nothing
  * @param spelledOut for a type of operation, the index of the instruction that asks for it
+ * @param undo for a save, how its content is put back. Nobody runs these commands to follow the
+ *     plan
  */
 public record Advice(
     String title,
     List<Instruction> instructions,
     String risk,
-    Map<Operation.Type, Integer> spelledOut) {
+    Map<Operation.Type, Integer> spelledOut,
+    List<Instruction> undo) {
   public Advice {
     instructions = List.copyOf(instructions);
     spelledOut = Map.copyOf(spelledOut);
+    undo = List.copyOf(undo);
   }
 
   /**
@@ -56,13 +61,18 @@ public record Advice(
     return places;
   }
 
+  /** The instructions, followed by the way back. */
+  public List<Instruction> inFull() {
+    return Stream.concat(instructions.stream(), undo.stream()).toList();
+  }
+
   /** The same advice, in which one instruction begins with further sentences. */
   Advice beginning(int index, String sentences) {
     List<Instruction> all = new ArrayList<>(instructions);
     Instruction own = all.get(index);
     all.set(
         index, new Instruction(sentences + " " + own.text, own.commands, own.hosts, own.logDir));
-    return new Advice(title, all, risk, spelledOut);
+    return new Advice(title, all, risk, spelledOut, undo);
   }
 
   /** The same advice, with another instruction before all of its own. */
@@ -71,18 +81,18 @@ public record Advice(
     all.add(0, first);
     Map<Operation.Type, Integer> moved = new HashMap<>(spelledOut);
     moved.replaceAll((type, index) -> index + 1);
-    return new Advice(title, all, risk, moved);
+    return new Advice(title, all, risk, moved, undo);
   }
 
   /** The same advice, with a remark at the end of its title. */
   Advice remarking(String remark) {
-    return new Advice(title + remark, instructions, risk, spelledOut);
+    return new Advice(title + remark, instructions, risk, spelledOut, undo);
   }
 
   /** The same advice, with one more instruction. */
   Advice ending(String sentences) {
     List<Instruction> all = new ArrayList<>(instructions);
     all.add(new Instruction(sentences, List.of()));
-    return new Advice(title, all, risk, spelledOut);
+    return new Advice(title, all, risk, spelledOut, undo);
   }
 }

@@ -12,6 +12,7 @@ import org.logdiff.analysis.plan.Operation;
 final class AdviceBuilder {
   private final String title;
   private final List<Advice.Instruction> instructions = new ArrayList<>();
+  private final List<Advice.Instruction> undo = new ArrayList<>();
   private final Map<Operation.Type, Integer> spelledOut = new EnumMap<>(Operation.Type.class);
 
   AdviceBuilder(String title) {
@@ -49,6 +50,13 @@ final class AdviceBuilder {
     return this;
   }
 
+  /** Says how the saved content is put back. */
+  AdviceBuilder toUndo(String text, Command... commands) {
+    say(text, commands);
+    undo.add(instructions.remove(instructions.size() - 1));
+    return this;
+  }
+
   /** The simulation of a start, and then the start. Both arguments are sentences. */
   AdviceBuilder checkAndStart(String check, String start) {
     return say(check + " " + BrokerFiles.BEFORE_START, BrokerFiles.SIMULATE_START)
@@ -74,7 +82,7 @@ final class AdviceBuilder {
   }
 
   Advice risk(String risk) {
-    return new Advice(title, instructions, risk, spelledOut);
+    return new Advice(title, instructions, risk, spelledOut, undo);
   }
 
   Advice build() {

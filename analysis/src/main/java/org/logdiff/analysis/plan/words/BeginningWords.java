@@ -74,7 +74,7 @@ record BeginningWords(Subject subject) {
     OffsetRange offsets = of(target).offsets();
     Integer node = of(target).holder().broker().nodeId();
     return (node != null && subject.has(Provision.FETCH_FROM_CLUSTER)
-            ? TransactionWords.exportFromCluster(target.partition(), node)
+            ? ClusterWords.exportFromCluster(target.partition(), node)
             : ClusterWords.export(target))
         .and(
             "--offsets " + offsets.first() + ".." + offsets.last(),

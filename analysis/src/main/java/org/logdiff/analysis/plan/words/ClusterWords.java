@@ -74,12 +74,13 @@ record ClusterWords(Subject subject) {
                           + subject.one(
                               "the directory",
                               "the directories from each log dir that has any of them")
-                          + ". A slim copy is not a backup.",
+                          + ". A whole copy that has the latest records counts, but a slim copy is not a backup.",
                       BrokerFiles.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
                   .sayIf(
                       subject.has(Provision.LOOK_FOR_MORE_REPLICAS),
                       "There may be more replicas than were compared. If kafka-topics.sh --describe shows one, compare again with it before you go on, because it may be correct.")
+                  .toUndo(SaveWords.PUT_BACK_FROM_COPY)
                   .build();
       case SAVE_DISPUTED_VALUES -> new KeyRepairWords(subject).save();
       case DECIDE_KEYS -> new KeyRepairWords(subject).decide();
@@ -203,6 +204,7 @@ record ClusterWords(Subject subject) {
             fromCluster("logdiff collect --whole")
                 .andPartitions(subject.directories())
                 .and("--to " + BrokerFiles.newFolder("fetched")))
+        .toUndo(SaveWords.PUT_BACK_FROM_COPY)
         .build();
   }
 
@@ -346,6 +348,15 @@ record ClusterWords(Subject subject) {
   static Command export(Target target) {
     return Command.of(
         "logdiff export " + BrokerFiles.LOG_DIR, "-p " + Shell.word(target.partition()));
+  }
+
+  /** collect fails if any replica is down, but keeps the replicas that it has fetched whole. */
+  static Command exportFromCluster(String partition, int nodeId) {
+    return Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
+        .and(fromCluster("logdiff collect --whole --no-coordinators").parts())
+        .and("-p " + Shell.word(partition), "--to \"$copies\"")
+        .and("|| test -d \"$copies\"/" + Shell.word("broker-" + nodeId + "/" + partition))
+        .and("&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + Shell.word(partition));
   }
 
   private Advice catchUp() {

@@ -15,7 +15,7 @@ import org.logdiff.format.TopicPartition;
 /** The words for files that contradict each other. None of them has a record deleted. */
 record ContradictionWords(Subject subject) {
   private static final int GROUPS_NAMED = 6;
-  private static final Command CONSUMER_GROUPS =
+  static final Command CONSUMER_GROUPS =
       Command.of(
           "kafka-consumer-groups.sh",
           "--bootstrap-server \"$BOOTSTRAP_SERVER\"",

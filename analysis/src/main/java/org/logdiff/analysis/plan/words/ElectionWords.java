@@ -2,7 +2,6 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.SafeElection;
 import org.logdiff.analysis.plan.TailCopies;
@@ -26,11 +25,7 @@ record ElectionWords(Subject subject) {
             .sayIf(
                 !election.unseen().isEmpty(),
                 (election.areUnseenLogsMissing() ? "A missing log" : "A replica that was not given")
-                    + " may have more records, which this election would discard. If its log dir still exists, run logdiff again with it, and follow that plan instead.")
-            .say(
-                "First copy " + subject.partitions() + " on each broker.",
-                BrokerFiles.copy(subject.directories()))
-            .on(Nodes.REPLICAS);
+                    + " may have more records, which this election would discard. If its log dir still exists, run logdiff again with it, and follow that plan instead.");
     if (!election.toStop().isEmpty()) {
       advice
           .say("Stop " + Subject.together(election.toStop()) + " with a clean shutdown.")
@@ -69,16 +64,6 @@ record ElectionWords(Subject subject) {
                 + ", so run logdiff again for that election.")
         .say("Start the stopped brokers one by one, each when logdiff start finds no fault.")
         .asking(Operation.Type.START_WHEN_SAFE)
-        .build();
-  }
-
-  Advice copyOtherPartitions() {
-    return new AdviceBuilder(
-            "Copy " + subject.partitions() + " on each broker before any broker starts")
-        .say(
-            "A broker that starts for the election can truncate its other partitions. After such a start, export the records from these copies.",
-            BrokerFiles.copy(subject.directories()))
-        .on(Nodes.REPLICAS)
         .build();
   }
 

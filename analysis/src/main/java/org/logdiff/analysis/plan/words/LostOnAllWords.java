@@ -1,19 +1,9 @@
 package org.logdiff.analysis.plan.words;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.plan.Provision;
-import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.OffsetRange;
 
 /** The words for the steps about a marker that a change of leader costs all replicas. */
 record LostOnAllWords(Subject subject) {
@@ -41,89 +31,6 @@ record LostOnAllWords(Subject subject) {
         .build();
   }
 
-  Advice save() {
-    AdviceBuilder advice =
-        new AdviceBuilder(
-                "Save the affected records of "
-                    + subject.partitions()
-                    + (subject.isBrief()
-                        ? " now, before Kafka removes them"
-                        : " now, before compaction or retention removes them"))
-            .say(
-                "Each command writes the records of one transaction into a new folder. The cleaner removes hidden records at its next pass. If a file lacks records, run the command on the other replicas, and on any earlier copy.",
-                exports(subject.targets(), any -> true, LostOnAllWords::ownRecords));
-    List<Command> earlier =
-        exports(
-            subject.targets(Provision.SAVE_REPLACED_VALUES),
-            each ->
-                each.detail().has(Fact.REPLACED_BY_COMMIT)
-                    && recordsOf(each).first() > 0
-                    && !each.detail().has(Fact.BEGINS_BELOW_LOG_START),
-            LostOnAllWords::earlierValues);
-    if (!earlier.isEmpty()) {
-      advice.say(
-          "In a compacted topic, the cleaner also removes the committed values that the served records have replaced. This saves the value that each key had before.",
-          earlier);
-    }
-    return advice.build();
-  }
-
-  /** The check has the same finding on each replica. */
-  private List<Command> exports(
-      List<Target> targets, Predicate<Finding> which, Function<Finding, Selection> selection) {
-    Map<String, Command> commands = new LinkedHashMap<>();
-    for (Target target : targets) {
-      for (Finding finding :
-          target.findings().stream()
-              .filter(each -> LossDetail.recordsOf(each).isPresent())
-              .filter(which)
-              .toList()) {
-        Selection selected = selection.apply(finding);
-        commands.putIfAbsent(
-            finding.fingerprint(),
-            new TransactionWords(subject)
-                .export(target)
-                .and(selected.options())
-                .and(
-                    "--out "
-                        + BrokerFiles.newFolder(target.partition())
-                        + "/"
-                        + selected.fileName()
-                        + ".jsonl"));
-      }
-    }
-    return List.copyOf(commands.values());
-  }
-
-  private record Selection(List<String> options, String fileName) {}
-
-  private static Selection ownRecords(Finding finding) {
-    OffsetRange records = recordsOf(finding);
-    return new Selection(
-        List.of(
-            allRecordsOf(Stream.of(finding.detail())),
-            "--producer " + finding.producerId(),
-            "--offsets " + records.first() + ".." + records.last()),
-        finding.detail().has(Fact.REPLACED_BY_COMMIT) ? "served" : "hidden");
-  }
-
-  /** The options with which an export has the transactions' records, whatever their outcome. */
-  static String allRecordsOf(Stream<Detail> details) {
-    return "--isolation read_uncommitted"
-        + (details.anyMatch(each -> each.has(Fact.BEGINS_BELOW_LOG_START))
-            ? " --with-deleted"
-            : "");
-  }
-
-  private static Selection earlierValues(Finding finding) {
-    return new Selection(
-        List.of("--latest", "--offsets .." + (recordsOf(finding).first() - 1)), "earlier");
-  }
-
-  private static OffsetRange recordsOf(Finding finding) {
-    return LossDetail.recordsOf(finding).orElseThrow();
-  }
-
   Advice correct() {
     boolean hasOrdinaryTopic =
         subject.targets(Provision.CORRECT_COMMITTED_OFFSETS).size() < subject.targets().size();
@@ -148,10 +55,10 @@ record LostOnAllWords(Subject subject) {
             "Records below the log start offset have expired or were deleted on purpose. They matter only to consumers that read that part of the log earlier, so write nothing for them unless those consumers need it. The earlier values of their keys are deleted too, so take those from the application. Write a tombstone only if the application confirms that the key should not exist.")
         .sayIf(
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_COMMIT),
-            "Consumers may have read the aborted records in served.jsonl. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, write the earlier value or a tombstone for each key that was not written since.")
+            "Consumers may have read the saved records that were aborted. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, restore the earlier values with the command beside the save, and write a tombstone for each key that should not exist.")
         .sayIf(
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_ABORT),
-            "No read_committed consumer gets the committed records in hidden.jsonl. Produce them again, except where a key has a newer value. logdiff export --as kcat or --as console-producer writes them in that form.")
+            "No read_committed consumer gets the saved records that were committed. Produce them again with the command beside the save, which skips each key that has a newer value.")
         .sayIf(
             hasOrdinaryTopic
                 && subject.findings().stream()

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.plan.Note;
-import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 
-/** The words for what is only to be looked at or found out. */
+/** The words for the steps that need the operator's judgement. */
 record NoteWords(Subject subject) {
 
   Advice of(Note note) {
@@ -96,23 +95,11 @@ record NoteWords(Subject subject) {
                   ? "If " + broker + " were copied while they ran, or only in part, copy them again"
                   : "If " + broker + " was copied while it ran, or only in part, copy it again",
               "If the broker's own files are like this, it puts them right when it starts. Let it catch up from another replica before it leads. Where its log has lost records that you did not remove, check its disk.");
-      case KEEP_UNCOMMITTED_TAIL ->
-          new AdviceBuilder(
-                  "If records written with acks=1 matter, copy "
-                      + partitions
-                      + (subject.has(Provision.TAIL_AWAITS_ELECTION)
-                          ? " on " + broker + " before any broker starts"
-                          : " before " + broker + " starts"))
-              .say(
-                  "They were never committed, and the broker truncates them unless it is elected the leader.",
-                  BrokerFiles.copy(subject.directories()))
-              .say(
-                  "These records are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
-              .build();
+      case KEEP_UNCOMMITTED_TAIL -> new SaveWords(subject).logTails();
       case KEEP_COMMITTED_TRANSACTION -> new TransactionWords(subject).keepCommitted();
       case RESTORE_ISR -> new TransactionWords(subject).restoreIsr();
       case DECIDE_BEFORE_COORDINATOR -> new WaitingWords(subject).decideFirst();
-      case SAVE_OPEN_RECORDS -> new WaitingWords(subject).save();
+      case SAVE_OPEN_RECORDS -> new SaveWords(subject).openRecords();
       case WAIT_FOR_TRANSACTION -> new WaitingWords(subject).await();
       case COMMIT_BEFORE_COORDINATOR -> new WaitingWords(subject).commitFirst();
       case COMMIT_LATER_TRANSACTION -> new WaitingWords(subject).commitLater();
@@ -129,9 +116,9 @@ record NoteWords(Subject subject) {
       case KEEP_SHARED_PRODUCER -> new WaitingWords(subject).keepSharedProducer();
       case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
       case HOLD_PRODUCER -> new LostOnAllWords(subject).holdProducer();
-      case SAVE_WRONG_OUTCOMES -> new LostOnAllWords(subject).save();
+      case SAVE_WRONG_OUTCOMES -> new SaveWords(subject).endedRecords();
       case CORRECT_WRONG_OUTCOMES -> new LostOnAllWords(subject).correct();
-      case COPY_BEFORE_ELECTION -> new ElectionWords(subject).copyOtherPartitions();
+      case COPY_BEFORE_ELECTION -> new SaveWords(subject).unrepairedLogs();
       case START_LEADERS_FIRST -> new LostOnAllWords(subject).startLeadersFirst();
       case CHECK_LATER_MARKER -> new TransactionWords(subject).checkLaterMarker();
       case RELEASE_CONSUMERS -> new TransactionWords(subject).releaseConsumers();
@@ -182,9 +169,11 @@ record NoteWords(Subject subject) {
               "Check how applications were affected by the transactions in " + partitions,
               "Consumers may have got part of a transaction, or records that were to be aborted. To see all of it, run logdiff txns on the log dirs of all brokers, with the producer's id after --producer.");
       case CHECK_GROUP_OFFSETS ->
-          note(
-              "Check the committed offsets of the groups that read " + partitions,
-              "New records get the lost offsets, and a group may skip them.");
+          subject.action().isPrecaution()
+              ? new SaveWords(subject).groupOffsets()
+              : note(
+                  "Check the committed offsets of the groups that read " + partitions,
+                  "New records get the lost offsets, and a group may skip them.");
       case CHECK_TRANSACTIONAL_IDS ->
           note(
               "Find out why a producer's epoch went back in " + partitions,

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 
 /** The words for pausing and resuming compaction, and Strimzi's reconciliation around it. */
@@ -26,8 +28,19 @@ record PauseWords(Subject subject) {
       return pauseBeforeLoss();
     }
     boolean hasLags = partitions().stream().anyMatch(each -> !each.lagsBeforePause().isEmpty());
-    return new AdviceBuilder("Pause compaction of " + subject.topics() + "")
-        .say("Note down what is set now.", TOOLS.describeConfig(subject.topicNames()))
+    return new AdviceBuilder("Pause compaction of " + subject.topics())
+        .sayIf(
+            subject.has(Provision.PAUSE_FOR_DAMAGE),
+            "The cleaner can rewrite a damaged batch with a valid checksum. Consumers then get a wrong value without an error.")
+        .sayIf(
+            subject.action().isPrecaution(),
+            "After a wrong marker, the cleaner would remove committed records. If no broker runs yet, pause compaction before you write the marker.")
+        .say(
+            "Note down what is set now."
+                + (subject.has(Provision.PAUSE_IF_COMPACTED)
+                    ? " Leave out a topic that is not compacted, or that is paused already, here and when you resume compaction."
+                    : ""),
+            TOOLS.describeConfig(subject.topicNames()))
         .say(
             "Set both compaction lags."
                 + (hasLags
@@ -58,7 +71,7 @@ record PauseWords(Subject subject) {
   Advice resume() {
     return new AdviceBuilder("Resume compaction")
         .say(
-            subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN)
+            subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
                 + " Then undo the pause. Where you have noted down other values, set those.",
             byLags(partitions(), TOOLS::resumeCompaction))
         .sayIf(

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Action;
@@ -38,9 +39,12 @@ public final class PlanOutline {
 
   /** A line for each step, with its whole title. */
   public static List<Line> inFull(List<Plan.Step> steps) {
+    return lines(steps, PlanWords::title);
+  }
+
+  private static List<Line> lines(List<Plan.Step> steps, Function<Plan.Step, String> titles) {
     return IntStream.range(0, steps.size())
-        .mapToObj(
-            i -> new Line(PlanWords.title(steps.get(i)), steps.get(i), Integer.toString(i + 1)))
+        .mapToObj(i -> new Line(titles.apply(steps.get(i)), steps.get(i), Integer.toString(i + 1)))
         .toList();
   }
 
@@ -54,14 +58,19 @@ public final class PlanOutline {
                 step ->
                     is(step, ClusterAction.WRITE_KEYS)
                         || is(step, ClusterAction.WRITE_FOR_CONSUMERS))) {
-      return inFull(steps);
+      return lines(
+          steps, step -> step.precautions().isEmpty() ? PlanWords.title(step) : title(step));
     }
     List<Line> lines = new ArrayList<>();
     for (int i = 0; i < steps.size(); ) {
       List<Plan.Step> rebuilds =
           steps.subList(i, steps.size()).stream().takeWhile(PlanOutline::isPlainRebuild).toList();
       if (rebuilds.size() > 1) {
-        Plan.Step joined = new Plan.Step(new Plan(rebuilds).actions(), List.of());
+        Plan.Step joined =
+            new Plan.Step(
+                rebuilds.get(0).precautions(),
+                rebuilds.stream().flatMap(step -> step.actions().stream()).toList(),
+                List.of());
         lines.add(new Line(title(joined), joined, (i + 1) + "-" + (i + rebuilds.size())));
       } else {
         lines.add(new Line(title(steps.get(i)), steps.get(i), Integer.toString(i + 1)));
@@ -112,6 +121,11 @@ public final class PlanOutline {
   }
 
   private static String title(Plan.Step step) {
+    String lead = SaveWords.lead(step, true);
+    return lead + ownTitle(step, LINE_CHARACTERS - lead.length());
+  }
+
+  private static String ownTitle(Plan.Step step, int roomCharacters) {
     Subject subject = new Subject(step.actions().get(0), step.actions(), true);
     if (isPlainRebuild(step)) {
       List<Broker> brokers = step.actions().stream().map(Action::broker).distinct().toList();
@@ -119,9 +133,9 @@ public final class PlanOutline {
           + (brokers.size() > 1 ? ", one broker at a time" : "");
     }
 
-    String whole = PlanWords.title(step);
+    String whole = PlanWords.ownTitle(step);
     if (whole.length() + (step.phase() == Phase.MOVE_LEADERSHIP ? DIRECTORY_CHARACTERS : 0)
-        <= LINE_CHARACTERS) {
+        <= roomCharacters) {
       return whole;
     }
     if (step.actions().stream().map(Action::type).toList().equals(LAST_ACTIONS)) {

@@ -101,8 +101,12 @@ public final class PlanWords {
     return new NoteWords(subject).of((Note) action.type());
   }
 
-  /** A step as one sentence, without its full stop. */
+  /** A step with its precautions, without the last full stop. */
   public static String title(Plan.Step step) {
+    return SaveWords.lead(step, false) + ownTitle(step);
+  }
+
+  static String ownTitle(Plan.Step step) {
     Action first = step.actions().get(0);
     if (step.actions().stream().allMatch(action -> action.type() == first.type())) {
       return of(new Subject(first, step.actions())).title();
@@ -155,7 +159,7 @@ public final class PlanWords {
   public static Map<String, String> variables(List<Advice> steps) {
     List<String> commands =
         steps.stream()
-            .flatMap(advice -> advice.instructions().stream())
+            .flatMap(advice -> advice.inFull().stream())
             .flatMap(instruction -> instruction.commands().stream())
             .map(Command::text)
             .toList();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
@@ -72,7 +73,12 @@ final class PreconditionWords {
       case KEYS_DECIDED -> "every saved key is decided";
       case SOURCE_HAS_DECIDED_KEYS -> "the leader has every saved key as it was decided";
       case NO_DAMAGED_BATCH -> "logdiff check finds no damaged batch";
-      case COMPARISON_CLEAN -> "a new comparison finds nothing";
+      case COMPARISON_CLEAN ->
+          subject.action().assessments().stream().allMatch(Assessment::hasOneReplica)
+              ? "logdiff check finds no damage"
+              : "a new comparison finds nothing";
+      case OUTCOME_CONFIRMED ->
+          "the application's team confirms that consumers get the right records";
     };
   }
 

@@ -44,7 +44,7 @@ public final class ReleasedRecords {
   public static List<Finding> findings(PartitionResult partition) {
     Map<Finding, List<String>> remedies = new IdentityHashMap<>();
     for (Plan.Step step : partition.plan().steps()) {
-      step.actions().forEach(action -> add(remedies, action, false));
+      step.inOrder().forEach(action -> add(remedies, action, false));
       // A slim copy lacks the positions for that alternative, and must give the same finding.
       step.alternatives().stream()
           .filter(action -> action.type() != ClusterAction.COPY_LOG_TAILS)
@@ -174,6 +174,10 @@ public final class ReleasedRecords {
     if (action.question().isPresent()) {
       return "The whole plan has the proposal, which depends on the other partitions.";
     }
+    // The command depends on the kind of evidence, and a slim copy must give the same finding.
+    if (action.type() == Note.SAVE_OPEN_RECORDS || action.type() == Note.SAVE_WRONG_OUTCOMES) {
+      return "The plan has the command.";
+    }
     if (!(action.type() instanceof ClusterAction)) {
       return PlanWords.of(action).instructions().stream()
           .map(each -> (each.text() + " " + commands(each, "; ")).strip())
@@ -203,7 +207,7 @@ public final class ReleasedRecords {
   private static List<OverallRemedy.Action> actions(Plan plan) {
     List<OverallRemedy.Action> actions = new ArrayList<>();
     for (Plan.Step step : plan.steps()) {
-      step.actions().forEach(action -> actions.add(action(action, false)));
+      step.inOrder().forEach(action -> actions.add(action(action, false)));
       step.alternatives().forEach(action -> actions.add(action(action, true)));
     }
     return actions;
@@ -241,8 +245,9 @@ public final class ReleasedRecords {
 
   /** What is to be done at once, as clauses. */
   public static List<String> urgent(Plan plan) {
-    return plan.actions().stream()
-        .filter(action -> action.phase().isUrgent())
+    return plan.steps().stream()
+        .filter(step -> step.phase().isUrgent())
+        .flatMap(step -> step.inOrder().stream())
         .map(action -> PlanWords.asClause(PlanWords.of(action).title()))
         .toList();
   }

@@ -2,7 +2,6 @@ package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
 import static org.logdiff.analysis.plan.Operation.Type.START_IN_ORDER;
-import static org.logdiff.analysis.plan.Provision.BACK_UP_BEFORE_START;
 import static org.logdiff.analysis.plan.Provision.BACK_UP_IF_ELECTION_IS_UNCLEAN;
 import static org.logdiff.analysis.plan.Provision.ELECTION_CAN_BE_UNCLEAN;
 import static org.logdiff.analysis.plan.Provision.ORDER_ALLOWS_WRONG_LEADER;
@@ -22,7 +21,7 @@ record StartOrderWords(Subject subject) {
     List<Broker> ifUnclean = StartOrder.ifUnclean(partitions);
     List<Broker> order = subject.nodes(START_IN_ORDER).brokers();
     String losing = subject.partitions(BACK_UP_IF_ELECTION_IS_UNCLEAN);
-    String losingForCertain = subject.partitions(BACK_UP_BEFORE_START);
+
     boolean isIsrKnown = partitions.stream().allMatch(each -> each.placement().isKnown());
 
     return new AdviceBuilder(
@@ -30,11 +29,6 @@ record StartOrderWords(Subject subject) {
                 + (isUnclean
                     ? " and all its partitions were compared, "
                     : " and unclean leader election is disabled, ")
-                + (losingForCertain.isEmpty()
-                    ? ""
-                    : "back up all replicas of "
-                        + losingForCertain
-                        + ", which can lose records in an unclean leader election, and ")
                 + "start "
                 + inWords(order))
         .say(

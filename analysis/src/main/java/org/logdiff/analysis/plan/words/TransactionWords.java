@@ -9,14 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
@@ -41,10 +36,7 @@ record TransactionWords(Subject subject) {
                     + ", only if it is open on all replicas; that discards its records")
             .say(
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
-                    + " If another replica has its marker, or none of its data, abort nothing.")
-            .say(
-                "Save the open records first, because the cleaner removes aborted records. If that fails, abort nothing, unless the records are deleted already.",
-                exports());
+                    + " If another replica has its marker, or none of its data, abort nothing.");
     if (!others.isEmpty()) {
       advice.say(
           "If the producer has begun another transaction here in the meantime, the abort would hide its records too. "
@@ -130,14 +122,9 @@ record TransactionWords(Subject subject) {
               + subject.partitions(Provision.COORDINATOR_WRITES_COMMIT)
               + ", the coordinator is in PrepareCommit. It writes the COMMIT marker by itself as soon as it can, and that releases the records.");
     }
-    if (subject.has(Provision.SAVE_COMMITTED_RECORDS)) {
-      advice.say(
-          (subject.has(Provision.COORDINATOR_WRITES_COMMIT)
-                  ? "If no replica of " + subject.partitions(Provision.SAVE_COMMITTED_RECORDS)
-                  : "If no replica")
-              + " has its COMMIT, save its records. Only another COMMIT marker releases them: that of the producer's next transaction in this partition, or one that is written by hand.",
-          exports());
-    }
+    advice.sayIf(
+        subject.targets(Provision.COORDINATOR_WRITES_COMMIT).size() < subject.targets().size(),
+        "Where no replica has the COMMIT and no coordinator writes it, only another COMMIT marker releases the records: that of the producer's next transaction in the partition, or one that is written by hand.");
     return advice.build();
   }
 
@@ -192,8 +179,7 @@ record TransactionWords(Subject subject) {
         .say(
             "Every replica lacks the transaction's own marker, and takes the producer's next marker for it. If you wrote that marker by hand, or it has the type of the lost one, consumers read the right records, and nothing is left to repair.")
         .say(
-            "Otherwise save the records, and have the application write or delete their keys again. If compaction has removed records, look for them in the backup and in any earlier copy.",
-            exportsOfEnded())
+            "Otherwise have the application write or delete the keys of the saved records again. If compaction has removed records, look for them in the backup and in any earlier copy.")
         .say(
             "The finding ends when compaction has removed the transaction's records. Let the consumers catch up before you resume compaction. Once the keys are right, you can give the finding to --known.")
         .build();
@@ -250,7 +236,9 @@ record TransactionWords(Subject subject) {
                   + subject.partitions()
                   + ": commit the transaction if it was committed, and abort it if it was aborted")
           .say(
-              "Do this only when you know the outcome, and all replicas have the transaction open. No rebuild helps then. Its first offset is "
+              "Do this only when you know the outcome. "
+                  + subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING)
+                  + " No rebuild helps then. Its first offset is "
                   + firstOffsets()
                   + ".")
           .say(
@@ -299,8 +287,7 @@ record TransactionWords(Subject subject) {
             subject.has(Provision.ADD_METADATA_LOG),
             "The metadata log may decide. So first repeat this run with whole log dirs, or with --bootstrap-controller for a running cluster, and follow that plan.")
         .say(
-            "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If the producer has no open record above the log start offset, either marker releases the consumers.",
-            exports())
+            "Ask the application's owner whether the saved records belong to a transaction that was committed. If the producer has no open record above the log start offset, either marker releases the consumers.")
         .sayIf(subject.has(Provision.MAY_BE_ONE_TRANSACTION), MAY_BE_HEALTHY)
         .say(
             "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and kill the producer first only if its old records in all partitions were aborted.")
@@ -311,95 +298,6 @@ record TransactionWords(Subject subject) {
             subject.has(Provision.KEEP_PRODUCER_RUNNING),
             "If the later transaction has ended in the meantime, write no marker. If its outcome is wrong for the old records, have the application's team correct them from the saved file.")
         .build();
-  }
-
-  /**
-   * The commands that save the records of the open transactions, one file for each. A running
-   * transaction can have grown since it was read, so the offsets have no end.
-   */
-  List<Command> exports() {
-    return exports(
-        "open",
-        target ->
-            target.startOffsetsByProducer().entrySet().stream()
-                .sorted(Map.Entry.comparingByValue())
-                .map(each -> selection(each.getKey(), each.getValue() + "..")));
-  }
-
-  /** The same for records that a later marker has ended. */
-  private List<Command> exportsOfEnded() {
-    return exports(
-        "ended",
-        target -> EachMarker.in(target.findings()).stream().map(TransactionWords::recordsOf));
-  }
-
-  private static String recordsOf(Finding finding) {
-    List<OffsetRange> records = finding.fault() == null ? List.of() : finding.fault().records();
-    return selection(
-        finding.producerId(),
-        records.isEmpty()
-            ? finding.offset() + ".."
-            : records.get(0).first() + ".." + records.get(records.size() - 1).last());
-  }
-
-  private static String selection(Long producerId, String offsets) {
-    return (producerId == null ? "" : "--producer " + producerId + " ") + "--offsets " + offsets;
-  }
-
-  private List<Command> exports(String fileName, Function<Target, Stream<String>> selections) {
-    List<Command> commands = new ArrayList<>();
-    for (Target target : subject.targets()) {
-      boolean isFetched = false;
-      for (String selection : selections.apply(target).distinct().toList()) {
-        // One fetch serves all transactions of the partition.
-        Command export =
-            isFetched
-                ? andExportFetched(
-                    commands.remove(commands.size() - 1), target.partition(), sourceOf(target))
-                : export(target);
-        commands.add(
-            export.and(
-                LostOnAllWords.allRecordsOf(target.details()),
-                selection,
-                "--out " + BrokerFiles.newFolder(target.partition()) + "/" + fileName + ".jsonl"));
-        isFetched = isFromCluster(target);
-      }
-    }
-    return commands;
-  }
-
-  /** The beginning of a command that exports records of a partition. */
-  Command export(Target target) {
-    return isFromCluster(target)
-        ? exportFromCluster(target.partition(), sourceOf(target))
-        : ClusterWords.export(target);
-  }
-
-  /** Whoever has compared a running cluster may have no access to a log dir, as in a pod. */
-  private boolean isFromCluster(Target target) {
-    return subject.targets(Provision.EXPORT_FROM_CLUSTER).stream()
-        .map(Target::partition)
-        .anyMatch(target.partition()::equals);
-  }
-
-  /** Another replica may have ended the transaction, and compacted its records away. */
-  private static int sourceOf(Target target) {
-    return target.replicaOrFirst().broker().nodeId();
-  }
-
-  /** collect fails if any replica is down, but keeps the replicas that it has fetched whole. */
-  static Command exportFromCluster(String partition, int nodeId) {
-    Command fetch =
-        Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
-            .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
-            .and("-p " + Shell.word(partition), "--to \"$copies\"")
-            .and("|| test -d \"$copies\"/" + Shell.word("broker-" + nodeId + "/" + partition));
-    return andExportFetched(fetch, partition, nodeId);
-  }
-
-  private static Command andExportFetched(Command before, String partition, int nodeId) {
-    return before.and(
-        "&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + Shell.word(partition));
   }
 
   private Command askCluster() {

@@ -6,39 +6,6 @@ import org.logdiff.analysis.report.Words;
 
 /** The words for open records that a coordinator will end, with an ABORT if the time runs out. */
 record WaitingWords(Subject subject) {
-  Advice save() {
-    boolean isHeldUp = subject.has(Provision.SAVE_BEFORE_COORDINATOR);
-    return new AdviceBuilder(
-            "Save the open records of "
-                + subject.partitions()
-                + (subject.has(Provision.SAVE_BEFORE_NEXT_MARKER)
-                    ? " now, because an abort would discard them even if some were committed"
-                    : isHeldUp
-                        ? " now, because after their timeout the coordinator discards them as soon as it can"
-                        : " now, because the abort at the timeout discards them")
-                + (subject.has(Provision.RESTORE_JOB_MEANWHILE)
-                    ? ". Restore a stopped Flink job before the timeout, but first follow any step below that concerns it"
-                    : ""))
-        .say(
-            "After an abort, no read_committed consumer gets these records, and the cleaner removes them. Kafka Streams and Kafka Connect repeat a transaction that they had not committed, but a Flink job whose checkpoint had completed does not. The files do not show whether it had.",
-            new TransactionWords(subject).exports())
-        .sayIf(
-            !subject.has(Provision.EXPORT_FROM_CLUSTER) && subject.targets().size() > 1,
-            "Take the log dir of "
-                + subject.ofEach(each -> Subject.withId(each.replicaOrFirst().broker()))
-                + ".")
-        .say(
-            "The timeout also runs while the brokers are stopped. If it has passed, the abort follows seconds after their start.")
-        .say(
-            "Each file has the records of one producer from the first open offset on. If the transaction has ended in the meantime, the producer's later records follow, and must not be sent again.")
-        .sayIf(
-            isHeldUp,
-            "Do not prolong an outage for this step. If the brokers are needed at once, or the export fails without them, export right after they are back: aborted records stay in the log until compaction or retention removes them. If the coordinator has aborted the transaction, have the application's team send those saved records again that the job does not repeat.")
-        .sayIf(
-            subject.has(Provision.RESTORE_JOB_MEANWHILE),
-            "If a running transaction is that of a stopped job that commits on a restore, as Flink does, restore the job from its latest checkpoint before the timeout.")
-        .build();
-  }
 
   Advice decideFirst() {
     return new AdviceBuilder(

@@ -235,9 +235,11 @@ public final class TransactionSurvey {
 
   private Placement placement(TopicPartition partition, ClusterMetadataLog metadata) {
     FetchManifest.Partition fetched = resolver.given().fetched().partitions().get(partition);
-    return fetched == null
-        ? Placement.of(partition, metadata, GivenConfig.NONE)
-        : Placement.of(fetched);
+    return (fetched == null
+            ? Placement.of(partition, metadata, GivenConfig.NONE)
+            : Placement.of(fetched))
+        .withCompactionOf(
+            partition.topic(), metadata, GivenConfig.NONE.with(resolver.given().fetched()));
   }
 
   /** The figures are those of the longest log, so that nothing counts twice. */

@@ -25,7 +25,7 @@ class ExportFromClusterTest {
   private int statusOfExportFrom(int nodeId) throws IOException, InterruptedException {
     ProcessBuilder shell =
         new ProcessBuilder(
-            "sh", "-ec", LOGDIFF + TransactionWords.exportFromCluster("foo-0", nodeId).text());
+            "sh", "-ec", LOGDIFF + ClusterWords.exportFromCluster("foo-0", nodeId).text());
     shell.environment().putAll(Map.of("BACKUP_DIR", backup.toString(), "BOOTSTRAP_SERVER", ""));
     return shell.start().waitFor();
   }

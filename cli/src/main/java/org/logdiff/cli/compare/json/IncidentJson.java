@@ -53,7 +53,7 @@ public record IncidentJson(
     static ActionJson of(Action action) {
       return new ActionJson(
           action.type().id(),
-          Names.hyphenated(action.type().effect()),
+          Names.hyphenated(action.effect()),
           action.broker() == null ? null : action.broker().name(),
           action.targets().stream()
               .filter(target -> !target.assessment().isLogDir())

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
@@ -34,6 +35,7 @@ import org.logdiff.analysis.plan.ShortReplicas;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.plan.words.SaveWords;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.RunJson;
@@ -192,7 +194,7 @@ public final class PlanScript {
       this.plan = plan;
       this.script = script;
       for (int i = 0; i < plan.steps().size(); i++) {
-        for (Action action : plan.steps().get(i).actions()) {
+        for (Action action : plan.steps().get(i).inOrder()) {
           numbers.put(action, i + 1);
         }
       }
@@ -238,7 +240,10 @@ public final class PlanScript {
         if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
           add(
               PlanWords.of(action).title() + bytes(action),
-              runnable.or(() -> marker(action)).orElseGet(() -> byHand(action, script)));
+              runnable
+                  .or(() -> marker(action))
+                  .or(() -> save(action))
+                  .orElseGet(() -> byHand(action, script)));
         }
       }
       keyRows.sampled().stream()
@@ -290,6 +295,28 @@ public final class PlanScript {
                           + lastStarts.getOrDefault(each.partition(), -1L))
               .toList();
       return Optional.of(new Call("marker_by_hand", rows).with(script.lines(PlanWords.of(action))));
+    }
+
+    /** A save that logdiff can make. Each row is an option of {@code export}. */
+    private Optional<Call> save(Action action) {
+      boolean isOfTails = action.type() == Note.KEEP_UNCOMMITTED_TAIL && action.isPrecaution();
+      if (!isOfTails
+          && action.type() != Note.SAVE_OPEN_RECORDS
+          && action.type() != Note.SAVE_WRONG_OUTCOMES) {
+        return Optional.empty();
+      }
+      String brokers =
+          list(
+              Stream.ofNullable(action.broker())
+                  .map(Broker::nodeId)
+                  .filter(Objects::nonNull)
+                  .toList());
+      return Optional.of(
+              new Call(
+                      isOfTails ? "save_tails " + brokers : "save_transactions",
+                      SaveWords.selection(action))
+                  .with(script.lines(PlanWords.of(action))))
+          .filter(call -> action.assessments().stream().allMatch(ScriptText::isOfTopic));
     }
 
     private void addOnce(String title, String function, Supplier<List<String>> rows) {
@@ -442,7 +469,9 @@ public final class PlanScript {
           case PAUSE_COMPACTION -> ofTopics("pause_compaction", action.targets(), partition -> "");
           case RESUME_COMPACTION ->
               ofTopics(
-                  "resume_compaction",
+                  action.preconditions().contains(Precondition.OUTCOME_CONFIRMED)
+                      ? "resume_after_marker"
+                      : "resume_compaction",
                   action.targets(),
                   partition -> lags(partition.lagsBeforePause()));
           case SAVE_COPIES -> call("save_copies", action).with(text);
@@ -501,8 +530,10 @@ public final class PlanScript {
     // The last comparison accepts a replaced marker, so the operator must have checked it.
     String function =
         action.type() instanceof Note
+                && !action.isPrecaution()
                 && !List.of(
                         Note.CHECK_LATER_MARKER,
+                        Note.RELEASE_CONSUMERS,
                         Note.HOLD_PRODUCER,
                         Note.DECIDE_BEFORE_COORDINATOR,
                         Note.COMMIT_BEFORE_COORDINATOR,

@@ -125,7 +125,7 @@ public final class RemedyScript {
         "The whole plan follows. This script does nothing else of it; that of --plan-script does.");
     int number = 0;
     for (Plan.Step step : plan.steps()) {
-      for (Action action : step.actions()) {
+      for (Action action : step.inOrder()) {
         advice(++number + ". ", PlanWords.of(action), script);
       }
       for (Action action : step.alternatives()) {

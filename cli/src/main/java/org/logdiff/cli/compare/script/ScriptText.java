@@ -87,7 +87,7 @@ final class ScriptText {
 
   private List<String> lines(Advice advice, Predicate<Advice.Instruction> isShown) {
     List<String> lines = new ArrayList<>();
-    for (Advice.Instruction instruction : advice.instructions().stream().filter(isShown).toList()) {
+    for (Advice.Instruction instruction : advice.inFull().stream().filter(isShown).toList()) {
       Wrapping.of(instruction.text(), WIDTH - 2).forEach(line -> lines.add("  " + line));
       for (Command command : instruction.commands()) {
         command.lines(WIDTH - 6).forEach(line -> lines.add("      " + line));

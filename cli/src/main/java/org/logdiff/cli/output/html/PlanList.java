@@ -40,9 +40,9 @@ public final class PlanList {
       html.element(
           "summary",
           PlanWords.title(step) + askedKeys.of(step.actions().get(0)).map(": "::concat).orElse(""));
-      for (Action action : step.actions()) {
+      for (Action action : step.inOrder()) {
         Advice advice = PlanWords.of(action);
-        advice(step.actions().size() > 1 ? advice.title() : null, advice);
+        advice(step.inOrder().size() > 1 ? advice.title() : null, advice);
         isOpen &= advice.instructions().stream().allMatch(each -> each.commands().isEmpty());
       }
       for (Action action : step.alternatives()) {
@@ -68,7 +68,7 @@ public final class PlanList {
     if (title != null) {
       html.element("h4", title);
     }
-    for (Advice.Instruction instruction : advice.instructions()) {
+    for (Advice.Instruction instruction : advice.inFull()) {
       html.element("p", instruction.text());
       for (Command command : instruction.commands()) {
         GivenInputs.Pasted pasted = inputs.in(command);

@@ -41,7 +41,7 @@ public record PlanJson(
                 step ->
                     new StepJson(
                         PlanWords.title(step),
-                        ActionJson.of(step.actions(), keys),
+                        ActionJson.of(step.inOrder(), keys),
                         ActionJson.of(step.alternatives(), keys)))
             .toList(),
         PlanWords.variables(plan));
@@ -98,7 +98,8 @@ public record PlanJson(
       List<InstructionJson> instructions,
       String risk,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<InstructionJson> undo) {
     static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
       return actions.stream()
           .flatMap(action -> RebuildBatches.of(action).stream())
@@ -111,7 +112,7 @@ public record PlanJson(
       List<AskedKeys.Key> asked = AskedKeys.of(action);
       return new ActionJson(
           action.type().id(),
-          Names.hyphenated(action.type().effect()),
+          Names.hyphenated(action.effect()),
           action.broker() == null ? null : action.broker().name(),
           action.broker() == null ? null : action.broker().nodeId(),
           action.targets().stream()
@@ -124,7 +125,8 @@ public record PlanJson(
           advice.instructions().stream().map(InstructionJson::of).toList(),
           advice.risk(),
           action.bytesToCopy().stream().boxed().findFirst().orElse(null),
-          OperationJson.of(action.operations(), advice));
+          OperationJson.of(action.operations(), advice),
+          advice.undo().stream().map(InstructionJson::of).toList());
     }
   }
 

@@ -42,12 +42,21 @@ public final class PlanSection {
     render(plan, lines(plan, detail), detail, Room.AMPLE);
   }
 
+  /** The same for only so many of the steps. */
+  public void renderFirst(int count, Plan plan, Detail detail) throws IOException {
+    render(plan, lines(plan.steps().subList(0, count), detail), detail, Room.AMPLE);
+  }
+
   /** The titles of the steps that are printed. */
   public static List<PlanOutline.Line> lines(Plan plan, Detail detail) {
+    return lines(plan.steps(), detail);
+  }
+
+  private static List<PlanOutline.Line> lines(List<Plan.Step> steps, Detail detail) {
     return switch (detail) {
       case QUIET -> List.of();
-      case SUMMARY -> PlanOutline.of(onScreen(plan));
-      case PLAN, VERBOSE -> PlanOutline.inFull(plan.steps());
+      case SUMMARY -> PlanOutline.of(onScreen(steps));
+      case PLAN, VERBOSE -> PlanOutline.inFull(steps);
     };
   }
 
@@ -159,8 +168,7 @@ public final class PlanSection {
    * Minor steps at the end are shown only for warnings that have no others. No step before a shown
    * one is left out, so that each keeps its number.
    */
-  private static List<Plan.Step> onScreen(Plan plan) {
-    List<Plan.Step> steps = plan.steps();
+  private static List<Plan.Step> onScreen(List<Plan.Step> steps) {
     Predicate<Plan.Step> isMain = step -> step.phase() != Phase.REMARKS;
     Predicate<Plan.Step> isShown =
         steps.stream().anyMatch(isMain) ? isMain : PlanSection::isForMoreThanInfos;
@@ -200,9 +208,9 @@ public final class PlanSection {
   }
 
   private void inFull(Plan.Step step, int indent) throws IOException {
-    for (Action action : step.actions()) {
+    for (Action action : step.inOrder()) {
       Advice advice = PlanWords.of(action);
-      if (step.actions().size() > 1) {
+      if (step.inOrder().size() > 1) {
         page.heading(indent, Style.STRONG, advice.title() + ":");
       }
       logsNearby(action, indent);
@@ -230,7 +238,7 @@ public final class PlanSection {
   }
 
   private void instructions(Advice advice, int indent) throws IOException {
-    for (Advice.Instruction instruction : advice.instructions()) {
+    for (Advice.Instruction instruction : advice.inFull()) {
       page.item(indent, "- ", instruction.text());
       for (Command command : instruction.commands()) {
         page.command(indent + INDENT, lists.shortened(command));

@@ -49,7 +49,9 @@ public final class Timeouts {
     if (timeouts.isEmpty()) {
       return "";
     }
-    return abort(timeouts, details.stream().anyMatch(Detail::mayTimeOutUnseen))
+    return abort(
+            timeouts,
+            details.stream().anyMatch(each -> each.timeout() == null && each.mayTimeOut()))
         + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
             ? " A commit exposes any older open records, even aborted ones."
             : "")

@@ -90,6 +90,34 @@ save_copies() {
   check_copies_saved
 }
 
+# export_rows NAME COMMAND...: runs an export into a new directory, with the rows as its options.
+export_rows() {
+  local selection directory
+  read -r -d '' -a selection <"$work/rows" || true
+  if ! "$acts"; then
+    say "It would save them with logdiff export, in a new directory in $BACKUP_DIR (BACKUP_DIR)."
+  elif directory=$(mktemp -d "$BACKUP_DIR/$1.XXXXXX") && "${@:2}" "${selection[@]}" --out "$directory/" </dev/null; then
+    say "They are saved in $directory. This step in $0 says how to put them back."
+  else
+    say 'logdiff could not save everything. Save the rest by hand:'
+    by_hand
+  fi
+}
+
+save_transactions() {
+  if has_logdiff; then export_rows transactions run_logdiff export; else by_hand; fi
+}
+
+# save_tails BROKER, or - if several brokers can truncate.
+save_tails() {
+  local directories
+  if [ "$1" != - ] && has_logdiff && directories=$(log_dirs_of "$1"); then
+    export_rows tails "$LOGDIFF" export "$directories"
+  else
+    by_hand
+  fi
+}
+
 # save_values BROKER: exports the latest values of that broker's replicas from the backup.
 save_values() {
   local topic partition
@@ -163,6 +191,16 @@ check_compared() {
 # Rows: TOPIC LAGS, where LAGS are those that the evidence shows before a pause.
 resume_compaction() {
   check_compared
+  end_pause
+}
+
+# No comparison shows whether a marker that was written by hand has the right type.
+resume_after_marker() {
+  confirm "Are all replicas in the ISR, and does the application's team confirm that consumers get the right records?"
+  end_pause
+}
+
+end_pause() {
   if ! "$acts"; then
     awk '{ print "  " $1 ": the compaction lags as they were before the pause" }' "$work/rows"
     return
