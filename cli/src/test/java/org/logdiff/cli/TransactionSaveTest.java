@@ -103,6 +103,8 @@ class TransactionSaveTest extends SaveFixture {
     assertSays("foo-0 is not saved", export(3, folder.resolve("b1"), "--transaction=foo-0:7:0"));
     assertEquals(List.of("bar-0.7-2.jsonl", "bar-0.7-2.replaced.jsonl"), files());
     assertSays("no record left", export(0, folder.resolve("b1"), "--transaction=bar-0:9:0"));
+    export(0, folder.resolve("b1"), "--transaction=open", "--config=cleanup.policy=delete");
+    assertEquals(List.of("bar-0.7-2.jsonl", "bar-0.8-3.jsonl"), files());
   }
 
   @Test
@@ -167,6 +169,8 @@ class TransactionSaveTest extends SaveFixture {
       assertSays(
           "orders-1 is not saved: it is offline", export(3, cluster, "--transaction=orders-1:7:0"));
       assertEquals(List.of(2), offsets("orders-0.7-2.jsonl"));
+      export(0, cluster, "--transaction=open");
+      assertEquals(List.of(0), offsets("orders-0.8-0.jsonl"));
     }
   }
 }

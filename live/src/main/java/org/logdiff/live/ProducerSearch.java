@@ -3,8 +3,10 @@ package org.logdiff.live;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -26,21 +28,23 @@ public record ProducerSearch(
   private static final String POLICY = "cleanup.policy";
 
   /**
+   * @param producers empty to ask only for the leaders and the settings
    * @throws IOException if no broker describes the cluster
    */
   public static ProducerSearch ask(
-      ClientSettings settings, Set<Long> producers, Set<String> namedTopics) throws IOException {
+      ClientSettings settings, Optional<LongPredicate> producers, Set<String> namedTopics)
+      throws IOException {
     try (BulkQuestions brokers = new KafkaBulkWire(new KafkaWire(settings))) {
       Brokers.Cluster cluster = brokers.describeAll();
       List<Observation.Partition> asked =
           cluster.partitions().stream()
-              .filter(each -> !producers.isEmpty() && !ClusterTransactions.isOfCoordinator(each))
+              .filter(each -> producers.isPresent() && !ClusterTransactions.isOfCoordinator(each))
               .map(each -> Observation.Partition.of(each, ObservedPeriod.UNKNOWN))
               .toList();
       OpenTransactions all = new OpenTransactionProbe(brokers).ask(asked);
       List<OpenTransactions.Transaction> open =
           Stream.concat(all.openOnAll().stream(), all.openOnSome().stream())
-              .filter(each -> producers.contains(each.producerId()))
+              .filter(each -> producers.orElseThrow().test(each.producerId()))
               .toList();
       Set<TopicPartition> unanswered = new TreeSet<>();
       all.unanswered().values().forEach(unanswered::addAll);

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -17,10 +17,10 @@ import org.logdiff.format.snapshot.ProducerEntry;
 
 /** Finds what some producers have open, from the latest snapshot and the batch headers after it. */
 final class OpenOfProducers {
-  private final Set<Long> producers;
+  private final LongPredicate producers;
   private final SegmentCursor spans = SegmentCursor.ofHeaders();
 
-  OpenOfProducers(Set<Long> producers) {
+  OpenOfProducers(LongPredicate producers) {
     this.producers = producers;
   }
 
@@ -44,7 +44,7 @@ final class OpenOfProducers {
             .reduce((older, newer) -> newer);
     for (ProducerEntry entry :
         snapshot.map(each -> each.state().producerEntries()).orElse(List.of())) {
-      if (entry.hasOpenTransaction() && producers.contains(entry.producerId())) {
+      if (entry.hasOpenTransaction() && producers.test(entry.producerId())) {
         firstOffsets.put(entry.producerId(), entry.currentTxnFirstOffset());
       }
     }
@@ -59,7 +59,7 @@ final class OpenOfProducers {
         if (kind != SpanKind.BATCH
             || !spans.isTransactional()
             || spans.baseOffset() < from
-            || !producers.contains(spans.producerId())) {
+            || !producers.test(spans.producerId())) {
           continue;
         }
         if (!spans.isControl()) {

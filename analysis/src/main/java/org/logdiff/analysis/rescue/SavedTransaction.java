@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -45,14 +44,6 @@ public record SavedTransaction(
     return TopicPartition.parse(parts.group(1))
         .filter(partition -> TopicPartition.isLegalTopic(partition.topic()) && first <= last)
         .map(partition -> new SavedTransaction(partition, producerId, first, last, reachesMarker));
-  }
-
-  /** The producers whose other open transactions are saved too. */
-  public static Set<Long> openProducers(List<SavedTransaction> named) {
-    return named.stream()
-        .filter(SavedTransaction::reachesMarker)
-        .map(SavedTransaction::producerId)
-        .collect(Collectors.toSet());
   }
 
   /** Those that would share a file become one, which has the records of both. */

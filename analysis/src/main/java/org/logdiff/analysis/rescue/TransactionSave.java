@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
@@ -59,10 +60,10 @@ public final class TransactionSave {
     found = ReplicasToSave.in(view, directories, report);
   }
 
-  /** Saves these transactions, and the others that their producers have open in the directories. */
-  public SaveReport run(List<SavedTransaction> named, Fetcher fetcher) {
-    List<SavedTransaction> all = new ArrayList<>(named);
-    all.addAll(openOf(SavedTransaction.openProducers(named)));
+  /** Saves the named transactions, and the wanted ones that are open in the directories. */
+  public SaveReport run(WantedTransactions wanted, Fetcher fetcher) {
+    List<SavedTransaction> all = new ArrayList<>(wanted.named());
+    wanted.openProducers().map(this::openOf).ifPresent(all::addAll);
     Set<String> topics =
         all.stream().map(each -> each.partition().topic()).collect(Collectors.toSet());
     List<Path> logDirs =
@@ -102,15 +103,14 @@ public final class TransactionSave {
     }
   }
 
-  private List<SavedTransaction> openOf(Set<Long> producers) {
+  private List<SavedTransaction> openOf(LongPredicate producers) {
     List<ReplicaSource> sources =
         found.values().stream()
             .flatMap(List::stream)
             .map(FoundReplica::source)
             .filter(
                 source ->
-                    !producers.isEmpty()
-                        && !ReplicasToSave.isMetadataLog(source.partition())
+                    !ReplicasToSave.isMetadataLog(source.partition())
                         && !source.partition().topic().equals("__transaction_state"))
             .toList();
     OpenOfProducers search = new OpenOfProducers(producers);

@@ -56,6 +56,12 @@ public final class ExplainCommand implements Callable<Integer> {
               + " replicas lack. logdiff does not run the program.")
   private boolean commitProgram;
 
+  @Option(
+      names = "--produce-program",
+      description =
+          "Print the Java program that produces a JSON export again, without the records that the log has. logdiff does not run the program.")
+  private boolean produceProgram;
+
   @Mixin private FormOptions form;
 
   @Option(
@@ -75,7 +81,10 @@ public final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (commitProgram) {
-      return printCommitProgram();
+      return printProgram("--commit-program", "CommitTransaction");
+    }
+    if (produceProgram) {
+      return printProgram("--produce-program", "ProduceRecords");
     }
     if (list && !ids.isEmpty()) {
       throw problem("--list takes no arguments");
@@ -103,11 +112,11 @@ public final class ExplainCommand implements Callable<Integer> {
     return (written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
-  private int printCommitProgram() throws IOException {
+  private int printProgram(String option, String name) throws IOException {
     if (spec.commandLine().getParseResult().matchedArgs().size() > 1) {
-      throw problem("--commit-program takes no arguments and no other option");
+      throw problem(option + " takes no arguments and no other option");
     }
-    try (InputStream source = getClass().getResourceAsStream("CommitTransaction.java.txt")) {
+    try (InputStream source = getClass().getResourceAsStream(name + ".java.txt")) {
       console.out().print(new String(source.readAllBytes(), StandardCharsets.UTF_8));
     }
     return ExitStatus.CLEAN.code();

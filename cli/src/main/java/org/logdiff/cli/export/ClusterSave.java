@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.rescue.SaveReport;
 import org.logdiff.analysis.rescue.SavedTransaction;
 import org.logdiff.analysis.rescue.TransactionSave;
+import org.logdiff.analysis.rescue.WantedTransactions;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;
@@ -33,11 +34,12 @@ final class ClusterSave implements TransactionSave.Fetcher, AutoCloseable {
     this.cluster = cluster.withoutControllers();
   }
 
-  SaveReport run(TransactionSave save, List<SavedTransaction> named) throws IOException {
+  SaveReport run(TransactionSave save, WantedTransactions wanted) throws IOException {
+    List<SavedTransaction> named = wanted.named();
     search =
         ProducerSearch.ask(
             cluster.brokers(command),
-            SavedTransaction.openProducers(named),
+            wanted.openProducers(),
             named.stream().map(each -> each.partition().topic()).collect(Collectors.toSet()));
     List<SavedTransaction> all = new ArrayList<>(named);
     search
@@ -47,7 +49,7 @@ final class ClusterSave implements TransactionSave.Fetcher, AutoCloseable {
                 all.add(
                     SavedTransaction.from(
                         each.partition(), each.producerId(), each.firstOffset())));
-    SaveReport report = save.run(all, this);
+    SaveReport report = save.run(new WantedTransactions(all, wanted.takesAllOpen()), this);
     if (!search.unanswered().isEmpty()) {
       report.remark(
           "The cluster did not report the open transactions of "

@@ -23,11 +23,11 @@ import org.logdiff.analysis.rescue.Export;
 import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.analysis.rescue.ExportRequest;
 import org.logdiff.analysis.rescue.SaveReport;
-import org.logdiff.analysis.rescue.SavedTransaction;
 import org.logdiff.analysis.rescue.TailSave;
 import org.logdiff.analysis.rescue.TopicExport;
 import org.logdiff.analysis.rescue.TopicExportReport;
 import org.logdiff.analysis.rescue.TransactionSave;
+import org.logdiff.analysis.rescue.WantedTransactions;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -251,8 +251,8 @@ public final class ExportCommand extends ConsoleCommand {
 
   private SaveReport runSave(CommandLine command) throws IOException {
     List<List<Path>> given = brokers(directories);
-    List<SavedTransaction> named = saves.transactions(command);
-    if (named.isEmpty()) {
+    WantedTransactions named = saves.transactions(command);
+    if (saves.wantsTails()) {
       return TailSave.run(console.view(), given, saves.tails(command), new SaveFiles(Path.of(out)));
     }
     try (ProgressLine progress = console.progress();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.rescue.SavedTransaction;
+import org.logdiff.analysis.rescue.WantedTransactions;
 import org.logdiff.format.TopicPartition;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -15,6 +16,7 @@ import picocli.CommandLine.ParameterException;
 
 /** The options with which {@code export} saves what a step of a plan could destroy. */
 final class SaveOptions {
+  private static final String ALL_OPEN = "open";
   private static final Pattern TAIL = Pattern.compile("(.+):(\\d{1,18})");
 
   /** A save has one form, and nothing may narrow it. */
@@ -42,7 +44,7 @@ final class SaveOptions {
       names = "--transaction",
       paramLabel = "TXN",
       description =
-          "Save a transaction, whatever its outcome, and the values that it replaces. TXN is T-P:PRODUCER:FIRST[..LAST], with offsets. Without LAST, all that the producer has open is saved too. May be repeated.")
+          "Save a transaction, whatever its outcome, and the values that it replaces. TXN is T-P:PRODUCER:FIRST[..LAST], with offsets. Without LAST, all that the producer has open is saved too. The word open saves all open transactions. May be repeated.")
   private List<String> transactions = new ArrayList<>();
 
   @Option(
@@ -87,9 +89,17 @@ final class SaveOptions {
     return wantsTails ? "--tails" : "--transaction";
   }
 
-  /** Empty with {@code --tails}. */
-  List<SavedTransaction> transactions(CommandLine command) {
+  boolean wantsTails() {
+    return wantsTails;
+  }
+
+  WantedTransactions transactions(CommandLine command) {
+    return new WantedTransactions(named(command), transactions.contains(ALL_OPEN));
+  }
+
+  private List<SavedTransaction> named(CommandLine command) {
     return transactions.stream()
+        .filter(text -> !text.equals(ALL_OPEN))
         .map(
             text ->
                 SavedTransaction.parse(text)

@@ -20,7 +20,7 @@ final class SaveRenderer {
         page.item(2, "- ", omission);
       }
     } else if (saved.isEmpty()) {
-      page.paragraph(0, "No log has a tail, so there is nothing to save.");
+      page.paragraph(0, "The logs have no such records, so there is nothing to save.");
     }
     if (!saved.isEmpty()) {
       page.path(

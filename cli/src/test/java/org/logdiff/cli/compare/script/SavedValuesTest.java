@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.logdiff.cli.compare.script.StandIns.SERVER;
 
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +25,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.brokers.mock.ProtocolMock;
+import org.logdiff.cli.ProduceProgram;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.TestConsole;
@@ -41,16 +42,6 @@ class SavedValuesTest {
   private static final String REBUILD = "reassign 1,3";
   private static final String BY_HAND = "Have you done it?";
   private static final String AWKWARD = "two\nlines, \"quotes\", \0 and größe";
-
-  /** Stands in for the Python client, and prints what it is asked to produce. */
-  private static final String CLIENT =
-      """
-      class Producer:
-          def __init__(self, settings): pass
-          def flush(self): pass
-          def produce(self, topic, partition, key, value, **rest):
-              print(f"{topic}-{partition} {key.hex()} {value.hex()}")
-      """;
 
   @TempDir Path directory;
 
@@ -180,21 +171,11 @@ class SavedValuesTest {
   }
 
   private List<String> produced(Path values) throws Exception {
-    assumeTrue(new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0);
-    String page = Files.readString(Path.of("docs/reference/export.md"));
-    Path program =
-        Files.writeString(
-            directory.resolve("produce.py"),
-            page.replaceFirst("(?s).*```python\n(.*?)```.*", "$1"));
-    Files.writeString(directory.resolve("confluent_kafka.py"), CLIENT);
-    Process python =
-        new ProcessBuilder("python3", program.toString(), brokers.address())
-            .redirectInput(values.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String printed = new String(python.getInputStream().readAllBytes(), UTF_8);
-    assertEquals(0, python.waitFor(), printed);
-    return printed.lines().toList();
+    try (ProduceProgram program = new ProduceProgram(directory)) {
+      return program.run(values, null, Map.of("cleanup.policy", "compact"), List.of()).stream()
+          .map(each -> record(new String(each.key(), UTF_8), new String(each.value(), UTF_8)))
+          .toList();
+    }
   }
 
   private static String record(String key, String value) {
