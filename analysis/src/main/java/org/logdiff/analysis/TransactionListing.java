@@ -227,17 +227,15 @@ public final class TransactionListing {
         FetchManifest.in(view, replica.directory().toAbsolutePath().getParent());
     GivenConfig described = GivenConfig.NONE.with(new FetchedCluster(fetched.stream().toList()));
     Optional<ShortIsr> shortIsr = ShortIsr.of(held, metadata, described);
+    BrokerCopies copies = new BrokerCopies(view, choice.logDirs(), () -> metadata);
     placement =
         fetched
             .map(manifest -> manifest.partitions().get(held.toString()))
             .map(Placement::of)
             .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE))
-            .withCompactionOf(held.topic(), metadata, described);
-    ReplicaFacts facts =
-        pass.finish(
-            new BrokerCopies(view, choice.logDirs(), () -> metadata)
-                .inSyncUntilMs(replica, held, metadata),
-            held);
+            .withCompactionOf(held.topic(), metadata, described)
+            .with(replica.nodeId(), copies.settled(choice.source()).logDir().copy());
+    ReplicaFacts facts = pass.finish(copies.inSyncUntilMs(replica, held, metadata), held);
     LeaderHistory history = LeaderHistory.of(metadata, held, List.of(choice.source()));
     Outlooks outlooks =
         new Outlooks(

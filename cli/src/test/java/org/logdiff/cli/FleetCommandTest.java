@@ -156,7 +156,7 @@ class FleetCommandTest {
         + partition.get("findings").findValuesAsText("fingerprint");
   }
 
-  private static List<JsonNode> rows(Path results) throws IOException {
+  static List<JsonNode> rows(Path results) throws IOException {
     List<JsonNode> rows = new ArrayList<>();
     try (Stream<Path> files = Files.list(results.resolve("clusters"))) {
       for (Path file : files.sorted().toList()) {

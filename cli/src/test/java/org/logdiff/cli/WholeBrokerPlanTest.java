@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -120,6 +122,42 @@ class WholeBrokerPlanTest {
     Files.write(logDir.resolve("replication-offset-checkpoint"), new byte[40]);
     List<String> actions = actions(JsonRun.of("check", logDir, "-p", "foo-0"));
     assertTrue(actions.stream().anyMatch(action -> action.contains("solo-0")), actions::toString);
+  }
+
+  @Test
+  void txnsDoesTheSameAndRedactsWhatItFinds() throws IOException {
+    Sample sample = withDamagedLonePartition("stuck-lso-tv2-killed", "kafka2");
+    List<String> actions = actions(JsonRun.of("txns", sample.directory(), "-p", "foo-0"));
+    assertTrue(actions.contains("keep-stopped 2 [solo-0]"), actions::toString);
+    Path secret =
+        Files.writeString(folder.resolve("secret"), "a secret of more than sixteen bytes");
+    JsonNode redacted =
+        JsonRun.of(
+            "txns", sample.directory(), "-p", "foo-0", "--redact", secret, "--redact-topics");
+    assertEquals(actions.size(), actions(redacted).size());
+    assertFalse(redacted.toString().contains("solo"));
+  }
+
+  @Test
+  void fleetHasTheUrgentStepsOfTheComparison() throws IOException {
+    Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
+    Path out = folder.resolve("out");
+    Program.run(
+        new TestConsole().console,
+        new String[] {
+          "fleet", sample.directory().getParent().toString(), "-p", "foo-0", "--out", out.toString()
+        });
+    String now = FleetCommandTest.rows(out).get(0).get("now").asText();
+
+    String titles =
+        JsonRun.of(sample.directory(), "-p", "foo-0")
+            .at("/plan/steps")
+            .valueStream()
+            .flatMap(step -> step.path("actions").valueStream())
+            .map(action -> PlanWords.asClause(action.get("title").asText()))
+            .collect(Collectors.joining("; "));
+    assertTrue(now.contains("a start would lose records of solo-0"), now);
+    assertEquals(titles.substring(0, now.length()), now);
   }
 
   @Test

@@ -35,6 +35,7 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.WorkThreads;
@@ -349,7 +350,11 @@ public final class Checkup {
 
   private CheckedLogDir planned(CheckedLogDir logDir, CheckTargets.Broker broker) {
     Integer nodeId = broker.nodeId().orElse(null);
-    PartitionResult result = resultOf(view, logDir, nodeId);
+    OtherPartitions others =
+        new OtherPartitions(new PartitionSelection(request.partitions(), request.topicGlobs()));
+    List<Finding> findings = logDir.findings().stream().map(others::marked).toList();
+    PartitionResult result =
+        resultOf(view, new CheckedLogDir(logDir.name(), logDir.path(), findings, nodeId), nodeId);
     ofLogDirs.add(result);
     return new CheckedLogDir(
         logDir.name(), logDir.path(), ReleasedRecords.findings(result), nodeId);

@@ -68,6 +68,11 @@ public final class Action {
     return broker;
   }
 
+  /** Whether it is done to one broker, which is known to run. */
+  public boolean isOnRunningBroker() {
+    return targets.stream().allMatch(Target::isOnRunningBroker);
+  }
+
   /** At least one, and at most one for a partition. */
   public List<Target> targets() {
     return targets;

@@ -142,12 +142,15 @@ final class FindingActions {
         continue;
       }
       AssessedReplica replica = assessment.replica(finding.replica()).orElse(null);
+      if (finding.detail().has(Fact.OUTSIDE_QUESTION)) {
+        actions.add(Note.RUN_START, replica, List.of(finding)).in(Phase.KEEP_STOPPED);
+        continue;
+      }
       if (replica != null && KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START) {
         actions.add(KEEP_STOPPED, replica, List.of(finding));
       }
       firstCheck(finding).ifPresent(check -> actions.add(check, null, List.of(finding)));
-      Hazard hazard = finding.detail().hazard();
-      for (ActionType type : hazard == null ? byKind(finding) : byHazard(finding, hazard)) {
+      for (ActionType type : typesOf(finding)) {
         add(type, replica, finding);
       }
       if (replica != null
@@ -262,6 +265,20 @@ final class FindingActions {
     }
     return Optional.of(Note.ASK_CONTROLLERS)
         .filter(any -> finding.detail().has(Fact.CONTROLLERS_KNOW));
+  }
+
+  private List<ActionType> typesOf(Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    return hazard == null ? byKind(finding) : byHazard(finding, hazard);
+  }
+
+  /** Whether a rebuild spares a running broker the stop that the finding's own steps need. */
+  boolean isReassignedInstead(Finding finding) {
+    return !assessment.isCompared()
+        && assessment
+            .replica(finding.replica())
+            .filter(own -> new RunningBrokers(assessment).reassignInsteadOf(typesOf(finding), own))
+            .isPresent();
   }
 
   private boolean isRebuilt(AssessedReplica replica) {

@@ -58,6 +58,7 @@ final class FirstStarts {
         held.add(rebuild.broker().name());
       } else if (rebuild.assessments().stream()
               .allMatch(each -> each.isCompared() && each.placement().isOffline())
+          && !rebuild.isOnRunningBroker()
           && !startedInOrder.contains(rebuild.broker())) {
         spared.add(rebuild.broker().name());
       }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -74,20 +75,30 @@ public record Leaders(Assessment assessment) {
                                 && other.logEndOffset() < own.highWatermark()));
   }
 
-  /** All brokers of a partition without a leader; otherwise the candidates outside the ISR. */
+  /**
+   * Unless they run: all brokers of a partition without a leader, or else the candidates outside
+   * the ISR.
+   */
   List<Broker> stopped() {
     Placement placement = assessment.placement();
-    return placement.isOffline()
-        ? placement.replicas().stream().map(this::broker).toList()
-        : candidates().stream().map(AssessedReplica::broker).filter(placement::isOutOfIsr).toList();
+    return withoutRunning(
+        placement.isOffline()
+            ? placement.replicas().stream().map(this::broker)
+            : candidates().stream().map(AssessedReplica::broker).filter(placement::isOutOfIsr));
   }
 
   /** The brokers that may be stopped while a compared partition has a leader, given or not. */
   List<Broker> outOfIsr() {
     Placement placement = assessment.placement();
     return assessment.isCompared() && placement.leader() >= 0
-        ? placement.outOfIsr().keySet().stream().map(this::broker).toList()
+        ? withoutRunning(placement.outOfIsr().keySet().stream().map(this::broker))
         : List.of();
+  }
+
+  private List<Broker> withoutRunning(Stream<Broker> brokers) {
+    return brokers
+        .filter(broker -> assessment.replica(broker.name()).filter(assessment::isRunning).isEmpty())
+        .toList();
   }
 
   private Broker broker(Integer node) {

@@ -95,7 +95,10 @@ final class Operations {
       case COPY_LOG_TAILS -> TailCopies.stopsRecipient(action) ? own(STOP) : List.of();
       case START_IN_ORDER -> startInOrder();
       case MOVE_LEADERSHIP -> startFirst();
-      case CATCH_UP -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
+      case CATCH_UP ->
+          action.isOnRunningBroker()
+              ? own(WAIT_UNTIL_IN_ISR)
+              : own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
       case REBUILD_BY_REASSIGNMENT ->
           action.leftStopped().isEmpty()
               ? Stream.concat(

@@ -83,6 +83,9 @@ final class PartitionActions {
     List<Action> actions = new ArrayList<>();
     for (Draft draft : drafts.values()) {
       draft.further.addAll(draft.type.preconditions());
+      if (draft.type == ClusterAction.CATCH_UP && assessment.isRunning(draft.replica)) {
+        draft.further.remove(Precondition.START_SIMULATED);
+      }
       Target target =
           new Target(
               assessment,

@@ -46,6 +46,7 @@ final class PartitionPlanner {
   private final boolean hasSource;
 
   private final KeySteps keys;
+  private final FindingActions ofFindings;
 
   /** The findings that take another replica to repair, or a decision between replicas. */
   private final List<Finding> grave;
@@ -55,6 +56,7 @@ final class PartitionPlanner {
     actions = new PartitionActions(assessment);
     hasSource = !assessment.sources().isEmpty();
     keys = new KeySteps(assessment);
+    ofFindings = new FindingActions(assessment, actions);
     // What is known is being dealt with; it is planned for only beside something new.
     grave =
         assessment.findings().stream().anyMatch(this::isGrave)
@@ -69,7 +71,7 @@ final class PartitionPlanner {
         ofPartition();
       }
       ofNeededRecords();
-      new FindingActions(assessment, actions).addAll();
+      ofFindings.addAll();
     }
     assessment.facts().command().open().forEach(this::ofOpenTransaction);
     endEarlierPause();
@@ -79,7 +81,7 @@ final class PartitionPlanner {
             .anyMatch(each -> each.type().effect() != ActionType.Effect.NONE)) { // x
       actions.add(Note.MAKE_FILES_READABLE, null, grave);
     }
-    return actions.toList();
+    return new RunningBrokers(assessment).keptUpIn(actions.toList());
   }
 
   /** Rows e, o and p, for a transaction that {@code txns} lists as open on one replica. */
@@ -88,7 +90,7 @@ final class PartitionPlanner {
     if (transaction.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)) {
       repair(replica, List.of());
     }
-    new FindingActions(assessment, actions).add(transaction, replica);
+    ofFindings.add(transaction, replica);
   }
 
   /**
@@ -137,7 +139,8 @@ final class PartitionPlanner {
   }
 
   private boolean needsRebuild(Finding finding) {
-    return FindingActions.needsRebuild(finding, assessment.isCompared());
+    return FindingActions.needsRebuild(finding, assessment.isCompared())
+        || ofFindings.isReassignedInstead(finding);
   }
 
   private List<Finding> grave(Predicate<Finding> which) {
@@ -168,6 +171,12 @@ final class PartitionPlanner {
     boolean isBehind = lacks.stream().anyMatch(each -> KindMeaning.of(each).isOfReplicaBehind());
     if (isBehind || (hasSource && assessment.isAboutToStart(replica))) {
       actions.add(KEEP_STOPPED, replica, lacks);
+    }
+    if (isBehind
+        && assessment.isRunning(replica)
+        && !assessment.isFetched()
+        && !assessment.placement().isOutOfIsr(replica.broker())) {
+      actions.add(COPY_AGAIN, replica, lacks); // its copy may only be older than the others
     }
     if (assessment.isMetadataLog()) { // c
       actions.add(FileAction.REPLACE_METADATA_LOG, replica, lacks);

@@ -20,6 +20,9 @@ final class ProofCheck {
    * @throws IllegalStateException if a fact has no source that it accepts
    */
   static void require(ActionType type, Target target) {
+    if (type == ClusterAction.CATCH_UP && target.isOnRunningBroker()) {
+      return; // it only waits
+    }
     for (NeededFact fact : NeededFact.of(type, target.assessment())) {
       if (!fact.isOfSettings()) {
         fact.require(sourceOf(fact, target), type.id());

@@ -126,7 +126,9 @@ public final class StartOrder {
     Map<String, Broker> brokers = new LinkedHashMap<>();
     partitions.forEach(
         partition ->
-            partition.replicas().forEach(each -> brokers.putIfAbsent(each.name(), each.broker())));
+            partition.replicas().stream()
+                .filter(each -> !partition.isRunning(each))
+                .forEach(each -> brokers.putIfAbsent(each.name(), each.broker())));
     List<Assessment> depending = partitions.stream().filter(StartOrder::dependsOnOrder).toList();
     List<Assessment> withWrongOne = depending.stream().filter(StartOrder::hasWrongOne).toList();
     return brokers.values().stream()

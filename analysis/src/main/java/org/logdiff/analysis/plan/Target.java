@@ -286,4 +286,8 @@ public record Target(
             own -> assessment.placement().isReadAsFollower(own.broker()) != FollowerReads.Answer.NO)
         .isPresent();
   }
+
+  boolean isOnRunningBroker() {
+    return replica != null && assessment.isRunning(replica);
+  }
 }

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.Coverage;
@@ -122,6 +124,12 @@ public final class StatedPartition {
             null,
             Set.of(1, 2, 3),
             Map.of());
+    return this;
+  }
+
+  /** Call this after {@link #ledBy}. */
+  public StatedPartition copied(int nodeId, BrokerCopy.Reason reason) {
+    placement = placement.with(Optional.of(nodeId), BrokerCopy.because(reason));
     return this;
   }
 

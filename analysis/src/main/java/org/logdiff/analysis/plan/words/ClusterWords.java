@@ -361,17 +361,30 @@ record ClusterWords(Subject subject) {
 
   private Advice catchUp() {
     OptionalLong untilMs = subject.action().catchUpDeadlineMs();
-    return new AdviceBuilder("Let " + subject.broker() + " catch up with " + subject.partitions())
+    String deadline =
+        untilMs.isEmpty()
+            ? ""
+            : "Unless compaction is paused, the others may remove what it needs from "
+                + UtcTime.of(untilMs.getAsLong())
+                + " on. ";
+    AdviceBuilder advice =
+        new AdviceBuilder("Let " + subject.broker() + " catch up with " + subject.partitions());
+    if (subject.alike().stream().allMatch(Action::isOnRunningBroker)) {
+      return advice
+          .say(
+              deadline
+                  + "The broker is running, so wait until it is in the ISR. If it makes no progress, look for a replication throttle, and for errors of the ReplicaFetcher in its log.",
+              TOOLS.describe(subject.topicNames()))
+          .asking(WAIT_UNTIL_IN_ISR)
+          .build();
+    }
+    return advice
         .say(
             "If it is stopped, simulate its start. If that is not safe, follow its plan first.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .say(
-            (untilMs.isEmpty()
-                    ? ""
-                    : "Unless compaction is paused, the others may remove what it needs from "
-                        + UtcTime.of(untilMs.getAsLong())
-                        + " on. ")
+            deadline
                 + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
             TOOLS.describe(subject.topicNames()))
         .asking(START, WAIT_UNTIL_IN_ISR)

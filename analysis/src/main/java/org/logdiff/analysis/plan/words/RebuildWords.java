@@ -281,6 +281,26 @@ record RebuildWords(Subject subject) {
       takeOut = List.of(TOOLS.reassign(BATCH + without));
       addAgain = List.of(TOOLS.reassign(BATCH + with));
     }
+    List<Target> led =
+        subject.targets().stream()
+            .filter(
+                each ->
+                    !each.assessment().isCompared()
+                        && placement(each).isLeader(each.replica().broker()))
+            .toList();
+    if (!led.isEmpty() && subject.action().isOnRunningBroker()) {
+      advice.say(
+          "Where "
+              + subject.broker()
+              + " is still the leader, hand the leadership to another replica first.",
+          reassign(
+              led,
+              "leaders.json",
+              target ->
+                  Stream.concat(target.leaders().orderWithout(node).stream(), Stream.of(node))
+                      .toList(),
+              TOOLS.electPreferred("leaders.json")));
+    }
     List<TopicPartition> partitions =
         subject.targets().stream().flatMap(Subject::topicPartition).toList();
     return advice

@@ -136,7 +136,7 @@ public final class TransactionSurvey {
         job -> {
           read(
               job,
-              placement(job.partition, metadata),
+              withBrokersOf(job, placement(job.partition, metadata)),
               ShortIsr.of(job.partition, metadata, reported),
               progress);
           job.notes.addAll(stopped.doubtsAboutRecords(job.partition));
@@ -240,6 +240,14 @@ public final class TransactionSurvey {
             : Placement.of(fetched))
         .withCompactionOf(
             partition.topic(), metadata, GivenConfig.NONE.with(resolver.given().fetched()));
+  }
+
+  private Placement withBrokersOf(Job job, Placement placement) {
+    Placement known = placement;
+    for (ReplicaSource source : job.sources) {
+      known = known.with(source.logDir().nodeId(), copies.settled(source).logDir().copy());
+    }
+    return known;
   }
 
   /** The figures are those of the longest log, so that nothing counts twice. */
