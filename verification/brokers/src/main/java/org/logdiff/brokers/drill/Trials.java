@@ -58,7 +58,7 @@ final class Trials {
               RandomTransactions::main),
           new Trial(
               "healthy",
-              "[play] [answers] [WORD...]",
+              "[play] [answers] [retention] [upgrade] [WORD...]",
               "takes evidence from a healthy, busy cluster in each way of the manual, and fails on any alarm",
               HealthyCluster::main),
           new Trial(

@@ -18,9 +18,12 @@ record Evidence(String name, String way, Truth truth, int stopped) {
 
   enum Truth {
     HEALTHY,
-    /** The cluster is healthy, but the evidence lacks a replica or some of its files. */
+    /**
+     * The cluster is healthy, but the evidence lacks a replica, some of its files, or the history
+     * of its settings.
+     */
     INCOMPLETE,
-    /** All replicas of a partition have lost committed records. */
+    /** All replicas of a partition have lost committed records, or will in an election. */
     LOSS
   }
 

@@ -69,7 +69,7 @@ final class OrdinaryDay {
     Traffic traffic = new Traffic(cluster.bootstrapServers());
     try {
       traffic.await(30);
-      awaitFullIsrs();
+      awaitFullIsrs(control);
       steady();
       moveReplicas();
       for (int broker : BROKERS) {
@@ -109,7 +109,7 @@ final class OrdinaryDay {
 
   private void move(int partition, List<Integer> replicas) throws Exception {
     control.assign(new TopicPartition("accounts", partition), replicas);
-    awaitFullIsrs();
+    awaitFullIsrs(control);
   }
 
   private void restart(int id) throws Exception {
@@ -129,7 +129,7 @@ final class OrdinaryDay {
           broker.start();
           copies.byTar(
               "starting-" + id, Tar.values()[id - 1], Copies.Pace.SLOW_AT_ONCE, Evidence.NONE);
-          awaitFullIsrs();
+          awaitFullIsrs(control);
           control.electPreferredLeaders();
         },
         Evidence.Truth.HEALTHY);
@@ -144,7 +144,7 @@ final class OrdinaryDay {
     runs.aboutCluster(new Evidence(occasion + "-fetched", Runs.FETCHED, truth, stopped), cluster);
   }
 
-  private void awaitFullIsrs() throws Exception {
+  static void awaitFullIsrs(Control control) throws Exception {
     Waiting.until(
         "all replicas are in sync",
         Server.WAIT_MS,

@@ -73,7 +73,8 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
   }
 
   boolean isSecondRun() {
-    return words.contains(BROKERS_WERE) || words.contains(CONTROLLER);
+    return words.contains(BROKERS_WERE)
+        || (command().equals("start") && words.contains(CONTROLLER));
   }
 
   private boolean firstStepIs(String type) {

@@ -49,6 +49,25 @@ record Runs(LoadedLogdiff logdiff, Path folder, RunTable table) {
     }
   }
 
+  void compare(Evidence evidence, String topic, List<?> source) throws Exception {
+    ask(
+        evidence,
+        "compare",
+        "",
+        Stream.concat(source.stream(), Stream.of("--topic=" + topic)).toList());
+  }
+
+  /** Runs that watch the same topics in the same way share their state file. */
+  void watch(Evidence evidence, String topics, List<String> source) throws Exception {
+    String name = evidence.name() + "-watch";
+    Path state =
+        Files.createDirectories(folder)
+            .resolve((evidence.way() + " " + topics).replaceAll("\\W+", "-") + ".state");
+    List<String> words = new ArrayList<>(List.of("watch", "--topic=" + topics, "--state=" + state));
+    words.addAll(source);
+    table.add(name, new WatchRun().of(evidence, words, folder.resolve(name + ".txt")));
+  }
+
   private Run ask(Evidence evidence, String command, String suffix, List<?> arguments)
       throws Exception {
     String name = evidence.name() + "-" + command + suffix;

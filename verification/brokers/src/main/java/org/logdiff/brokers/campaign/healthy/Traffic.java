@@ -46,11 +46,19 @@ final class Traffic {
   private final String bootstrapServers;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Map<String, Integer> rounds = new ConcurrentHashMap<>();
-  private final List<String> names = List.of("tracking", "billing-1", "billing-2");
+  private final List<String> names = new ArrayList<>(List.of("tracking"));
+  private final List<String> plainTopics;
 
   Traffic(String bootstrapServers) {
+    this(bootstrapServers, List.of("profiles", "clicks"), List.of("billing-1", "billing-2"));
+  }
+
+  Traffic(String bootstrapServers, List<String> plainTopics, List<String> transactionalIds) {
     this.bootstrapServers = bootstrapServers;
-    names.forEach(name -> threads.execute(() -> keepWriting(name, name.startsWith("billing"))));
+    this.plainTopics = plainTopics;
+    names.addAll(transactionalIds);
+    names.forEach(
+        name -> threads.execute(() -> keepWriting(name, transactionalIds.contains(name))));
   }
 
   /**
@@ -90,7 +98,7 @@ final class Traffic {
           if (isTransactional) {
             transact(producer, name, random);
           } else {
-            write(producer, random, "profiles", "clicks");
+            write(producer, random, plainTopics.toArray(String[]::new));
           }
           rounds.merge(name, 1, Integer::sum);
         }
@@ -125,7 +133,7 @@ final class Traffic {
     List<Future<RecordMetadata>> sent = new ArrayList<>();
     for (String topic : topics) {
       for (int i = 0; i < 3; i++) {
-        boolean deletes = TOPICS.get(topic).equals(COMPACTED) && random.nextInt(8) == 0;
+        boolean deletes = COMPACTED.equals(TOPICS.get(topic)) && random.nextInt(8) == 0;
         sent.add(
             producer.send(
                 new ProducerRecord<>(
