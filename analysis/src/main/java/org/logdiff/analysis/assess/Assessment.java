@@ -40,7 +40,8 @@ public final class Assessment {
   private Assessment(PartitionFacts facts) {
     this.facts = facts;
     allFindings = facts.allFindings();
-    ReplicaStates states = new ReplicaStates(allFindings, facts.comparison().notExamined());
+    ReplicaStates states =
+        new ReplicaStates(allFindings, facts.comparison().notExamined(), facts.placement());
     replicas = states.of(facts.replicas());
     isContradictory = states.isContradictory();
     keyRepair = correct().isEmpty() ? KeyRepair.of(this) : Optional.empty();

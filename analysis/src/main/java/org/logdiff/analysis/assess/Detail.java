@@ -230,6 +230,13 @@ public record Detail(
     LOG_DIRS_OF_SEVERAL_NODES,
     /** Kafka has not deleted the first segments, so perhaps only the copy lacks them. */
     FIRST_FILES_MAY_BE_UNCOPIED,
+    /**
+     * The records that the replica lacks had expired under a lasting setting, which was then
+     * raised.
+     */
+    EXPIRED_BY_EARLIER_SETTING,
+    /** The evidence has no history of the settings, so a raised retention looks like a purge. */
+    RETENTION_MAY_BE_RAISED,
     /** The topic is only compacted. */
     REFUSES_DELETE_RECORDS,
     /** The cleaner waits for an open transaction. */

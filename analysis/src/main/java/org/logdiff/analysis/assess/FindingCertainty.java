@@ -20,7 +20,8 @@ public enum FindingCertainty {
     }
     return ReplicaStates.isOnlyProbable(finding)
             || finding.mayBeOfIncompleteCopy()
-            || finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+            || (finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+                && KindTable.lacksBeginning(finding))
         ? PROBABLE
         : PROVEN;
   }

@@ -62,6 +62,17 @@ public record FollowerLag(List<PartitionEvent> history) {
         : Tail.PERHAPS_FETCHED;
   }
 
+  /** Whether all longer logs continue a replica's, and no cleaner has been beyond its end. */
+  public boolean canFetchAllOf(Replica replica, List<Replica> all) {
+    return all.stream()
+        .filter(other -> tailOf(other, replica) != Tail.NONE)
+        .allMatch(
+            other ->
+                tailOf(other, replica) == Tail.FETCHED
+                    && other.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+                    && other.cleanedTo().orElse(0) <= replica.logEndOffset());
+  }
+
   private boolean hasStoppedAsLeader(End replica, int epoch) {
     return !replica.copy().mayHaveRun()
         && history.stream()

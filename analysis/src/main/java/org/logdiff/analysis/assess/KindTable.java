@@ -65,6 +65,16 @@ public record KindTable(
         && finding.detail().hazard().cause() == Hazard.Cause.ELECTS_DOUBTFUL_LOG) {
       return of(finding.kind()).with(Consequence.SHORT_LOG_CAN_LEAD);
     }
+    if (finding.detail().has(Detail.Fact.EXPIRED_BY_EARLIER_SETTING)) {
+      return new KindTable(
+          Verdict.CONSISTENT,
+          KindMeaning.NONE,
+          Lack.NONE,
+          Divergence.NONE,
+          NO_EVENT,
+          Consequence.NONE,
+          FollowUp.NONE);
+    }
     if (finding.detail().has(Detail.Fact.SEGMENTS_OVERLAP)) {
       return of(finding.kind()).with(Consequence.FILES_DISAGREE);
     }

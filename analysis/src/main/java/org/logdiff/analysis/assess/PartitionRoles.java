@@ -1,10 +1,12 @@
 package org.logdiff.analysis.assess;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -27,6 +29,23 @@ public record PartitionRoles(Optional<Election> stored, Optional<DescribedPartit
                 () ->
                     Election.onZooKeeper(partition, metadata, given).filter(any -> isOnZooKeeper)),
         reportedIn(given, partition));
+  }
+
+  /**
+   * The node id of the leader, or of the last one if the history ends without one; -1 if unknown.
+   */
+  public static int lastLeader(
+      TopicPartition partition, List<PartitionEvent> history, GivenConfig given) {
+    return (history.isEmpty() ? given.described(partition) : reportedIn(given, partition))
+        .map(DescribedPartition::leader)
+        .orElseGet(() -> lastLeader(history));
+  }
+
+  public static int lastLeader(List<PartitionEvent> history) {
+    return history.stream()
+        .mapToInt(PartitionEvent::leader)
+        .filter(node -> node >= 0)
+        .reduce(-1, (earlier, later) -> later);
   }
 
   /** A saved description has no time. */

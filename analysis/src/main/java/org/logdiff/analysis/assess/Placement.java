@@ -45,6 +45,8 @@ import org.logdiff.format.TopicPartition;
  * @param brokers by node id, what {@code BrokerCopies} says of the examined brokers
  * @param compaction the topic's cleanup policy and compaction lags, for a command that compares no
  *     replicas
+ * @param copiedEarlier the ISR members whose logs are shorter, if at all, only because of when they
+ *     were read
  */
 public record Placement(
     List<Integer> replicas,
@@ -60,7 +62,8 @@ public record Placement(
     FollowerReads followerReads,
     @JsonIgnore Optional<ElectionForecast> forecast,
     @JsonIgnore Map<Integer, Presence> brokers,
-    @JsonIgnore List<ReplicaEvidence.Setting> compaction) {
+    @JsonIgnore List<ReplicaEvidence.Setting> compaction,
+    @JsonIgnore Set<Integer> copiedEarlier) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
@@ -71,6 +74,7 @@ public record Placement(
         Objects.requireNonNullElse(forecast, Optional.empty()); // slim copies do not store it
     compaction = Objects.requireNonNullElse(compaction, List.of());
     brokers = brokers == null ? Map.of() : Map.copyOf(brokers);
+    copiedEarlier = Objects.requireNonNullElse(copiedEarlier, Set.of());
   }
 
   /** Without a sign of Strimzi, or that the brokers are stopped. */
@@ -97,7 +101,8 @@ public record Placement(
         FollowerReads.UNKNOWN,
         Optional.empty(),
         Map.of(),
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   /**
@@ -124,7 +129,8 @@ public record Placement(
         followerReads,
         forecast,
         brokers,
-        compaction);
+        compaction,
+        copiedEarlier);
   }
 
   public Placement withAllStopped(boolean areStopped) {
@@ -142,7 +148,8 @@ public record Placement(
         followerReads,
         forecast,
         brokers,
-        compaction);
+        compaction,
+        copiedEarlier);
   }
 
   public Placement with(Optional<ElectionForecast> next) {
@@ -160,7 +167,8 @@ public record Placement(
         followerReads,
         next,
         brokers,
-        compaction);
+        compaction,
+        copiedEarlier);
   }
 
   public Placement with(FollowerReads reads) {
@@ -178,7 +186,8 @@ public record Placement(
         reads,
         forecast,
         brokers,
-        compaction);
+        compaction,
+        copiedEarlier);
   }
 
   /** Adds whether a broker runs, if its node id is known. */
@@ -199,7 +208,8 @@ public record Placement(
         followerReads,
         forecast,
         known,
-        compaction);
+        compaction,
+        copiedEarlier);
   }
 
   /** Adds whether the brokers of these replicas run. */
@@ -240,7 +250,27 @@ public record Placement(
         followerReads,
         forecast,
         brokers,
-        settings);
+        settings,
+        copiedEarlier);
+  }
+
+  public Placement withCopiedEarlier(Set<Integer> nodeIds) {
+    return new Placement(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        isUnderStrimzi,
+        areAllStopped,
+        followerReads,
+        forecast,
+        brokers,
+        compaction,
+        nodeIds);
   }
 
   private static Placement latest(
@@ -335,7 +365,8 @@ public record Placement(
             followerReads,
             forecast,
             brokers,
-            compaction);
+            compaction,
+            copiedEarlier);
   }
 
   /** By node id, when it left if that is known. */

@@ -30,7 +30,10 @@ public final class ReplicaStates {
   /** The highest offset at which something is missing: who ends before it cannot tell of that. */
   private long lastMissingOffset = -1;
 
-  public ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
+  private final Set<Integer> copiedEarlier;
+
+  public ReplicaStates(List<Finding> findings, List<NotExamined> notes, Placement placement) {
+    copiedEarlier = placement.copiedEarlier();
     findings.forEach(finding -> weigh(finding, hasAlternative(finding)));
     areAllAlikeWrong = areAllAlikeWrong(findings);
     notes.stream()
@@ -120,9 +123,11 @@ public final class ReplicaStates {
     if (isContradictory || hasAlternative || areAllAlikeWrong) {
       return Set.of(ReplicaState.IN_DOUBT);
     }
+    boolean wasCopiedEarlier = replica.nodeId() != null && copiedEarlier.contains(replica.nodeId());
     boolean isFarEnough =
         replica.logEndOffset() == null
-            || (replica.logEndOffset() == farthest && farthest > lastMissingOffset);
+            || ((replica.logEndOffset() == farthest || wasCopiedEarlier)
+                && replica.logEndOffset() > lastMissingOffset);
     return Set.of(isFarEnough ? ReplicaState.CORRECT : ReplicaState.BEHIND);
   }
 

@@ -432,7 +432,9 @@ final class FindingActions {
       case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
       case MISSING_BEGINNING -> List.of(Note.AVOID_ELECTIONS, Note.EXPORT_BEGINNING);
       case POSSIBLY_MISSING_BEGINNING ->
-          List.of(Note.AVOID_ELECTIONS, Note.CONFIRM_LOG_STARTS, Note.EXPORT_BEGINNING);
+          finding.detail().has(Fact.EXPIRED_BY_EARLIER_SETTING)
+              ? List.of(Note.EXPORT_BEGINNING)
+              : List.of(Note.AVOID_ELECTIONS, Note.CONFIRM_LOG_STARTS, Note.EXPORT_BEGINNING);
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
       // After a mere kill of all brokers, nothing is lost.
       case LAST_KNOWN_LEADER_ELECTED -> List.of();

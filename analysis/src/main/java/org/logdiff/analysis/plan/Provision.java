@@ -39,6 +39,8 @@ import org.logdiff.analysis.report.Impact;
 public enum Provision {
   FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE, Note.EXPORT_BEGINNING),
   OFFER_PURGE(Note.EXPORT_BEGINNING),
+  BEGINNING_HAD_EXPIRED(Note.EXPORT_BEGINNING),
+  ASK_ABOUT_RAISED_RETENTION(Note.CONFIRM_LOG_STARTS),
   /** Brokers refuse DeleteRecords for a topic that is only compacted. */
   PURGE_BY_ELECTION(ClusterAction.FINISH_PURGE),
   BEGINNING_IS_UNCONFIRMED(
@@ -200,7 +202,13 @@ public enum Provision {
           partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
       case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
       case BEGINNING_IS_UNCONFIRMED ->
-          finding(each -> each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING);
+          finding(
+              each ->
+                  each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+                      && KindTable.lacksBeginning(each));
+      case BEGINNING_HAD_EXPIRED -> partition(each -> new ShortReplicas(each).replicas().isEmpty());
+      case ASK_ABOUT_RAISED_RETENTION ->
+          finding(each -> each.detail().has(Detail.Fact.RETENTION_MAY_BE_RAISED));
       case EXPORT_ON_BROKERS -> partition(Assessment::isOfSlimCopy);
       case PAUSE_FOR_DAMAGE -> finding(each -> each.kind() == FindingKind.DAMAGED_BATCH);
       case PAUSE_IF_COMPACTED ->

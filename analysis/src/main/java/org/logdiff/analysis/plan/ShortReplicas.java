@@ -23,9 +23,16 @@ public record ShortReplicas(Assessment partition) {
     return findings().stream().flatMap(each -> partition.replica(each.replica()).stream()).toList();
   }
 
-  /** The offsets that any of them lacks. */
+  /**
+   * The offsets that any of them lacks, and those that an earlier retention has left on only some
+   * replicas.
+   */
   public OffsetRange offsets() {
-    return findings().stream()
+    return partition.allFindings().stream()
+        .filter(
+            each ->
+                KindTable.lacksBeginning(each)
+                    || each.detail().has(Detail.Fact.EXPIRED_BY_EARLIER_SETTING))
         .flatMap(each -> each.candidateOffsets().stream().limit(1))
         .reduce(
             (a, b) -> new OffsetRange(Math.min(a.first(), b.first()), Math.max(a.last(), b.last())))

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Election;
@@ -20,6 +19,7 @@ import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
@@ -195,7 +195,7 @@ final class StartElections {
             .orElse(-1);
     Leadership leadership =
         new Leadership(
-            cluster.metadata(), partition.topic(), events, any -> OptionalLong.empty(), Map.of());
+            cluster.metadata(), partition.topic(), events, any -> MetadataLogEnd.NONE, Map.of());
     return !leadership.truncatingElectionsAfter(inIsr).isEmpty();
   }
 

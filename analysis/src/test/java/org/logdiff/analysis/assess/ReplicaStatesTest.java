@@ -102,7 +102,7 @@ class ReplicaStatesTest {
     Assessment partition = new StatedPartition(finding(LOST_TOMBSTONE, "k2")).assess();
     assertEquals(
         List.of("k1", "k3"),
-        new ReplicaStates(partition.findings(), List.of())
+        new ReplicaStates(partition.findings(), List.of(), Placement.UNKNOWN)
             .names(partition.facts().replicas(), ReplicaState.CORRECT));
     assertEquals(List.of("k1", "k3"), partition.correctNames());
     assertEquals(List.of("k2"), partition.names(ReplicaState.WRONG));

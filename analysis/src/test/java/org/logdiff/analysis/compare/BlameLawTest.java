@@ -143,7 +143,9 @@ class BlameLawTest {
           .filter(finding -> finding.severity() != Severity.INFO)
           .filter(finding -> finding.replica() != null && !finding.replica().equals(damaged))
           .forEach(finding -> blamed.add(finding.kind().id() + " on " + finding.replica()));
-      ReplicaStates states = new ReplicaStates(report.findings(), report.notExamined());
+      ReplicaStates states =
+          new ReplicaStates(
+              report.findings(), report.notExamined(), report.background().placement());
       for (ReplicaState state : BLAMED) {
         states.names(report.replicas(), state).stream()
             .filter(replica -> !replica.equals(damaged))

@@ -29,6 +29,7 @@ import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.invariant.StoppedBrokers;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;
@@ -165,11 +166,7 @@ public final class Witnesses {
             metadata(),
             partition.topic(),
             history == null ? List.of() : history.events(),
-            replica ->
-                replica.nodeId().stream()
-                    .mapToLong(node -> copies.metadataEndOf(node).offset())
-                    .filter(end -> end >= 0)
-                    .findFirst(),
+            replica -> replica.nodeId().map(copies::metadataEndOf).orElse(MetadataLogEnd.NONE),
             names));
   }
 

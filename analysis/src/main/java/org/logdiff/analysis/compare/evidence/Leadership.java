@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.FollowerLag;
 import org.logdiff.analysis.assess.PartitionImage;
+import org.logdiff.analysis.assess.PartitionRoles;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -39,7 +42,7 @@ public final class Leadership {
           ClusterMetadataLog.read(new EvidenceView(), List.of(), Set.of()),
           "",
           List.of(),
-          replica -> OptionalLong.empty(),
+          replica -> MetadataLogEnd.NONE,
           Map.of());
 
   /** {@code MetadataVersion.IBP_3_7_IV0}. */
@@ -50,7 +53,7 @@ public final class Leadership {
   private final ClusterMetadataLog metadata;
   private final String topic;
   private final List<PartitionEvent> events;
-  private final Function<Replica, OptionalLong> metadataEnds;
+  private final Function<Replica, MetadataLogEnd> metadataEnds;
   private final Map<Integer, String> names;
 
   /** By the last event, else by a description; empty if neither tells. */
@@ -64,14 +67,15 @@ public final class Leadership {
 
   /**
    * @param events of the partition, in order
-   * @param metadataEnds where a broker's own copy of the metadata log ends; empty without one
+   * @param metadataEnds where a broker's own copy of the metadata log ends, as {@code BrokerCopies}
+   *     has it
    * @param names of the brokers that were given, by node id
    */
   public Leadership(
       ClusterMetadataLog metadata,
       String topic,
       List<PartitionEvent> events,
-      Function<Replica, OptionalLong> metadataEnds,
+      Function<Replica, MetadataLogEnd> metadataEnds,
       Map<Integer, String> names) {
     this(
         metadata,
@@ -87,7 +91,7 @@ public final class Leadership {
       ClusterMetadataLog metadata,
       String topic,
       List<PartitionEvent> events,
-      Function<Replica, OptionalLong> metadataEnds,
+      Function<Replica, MetadataLogEnd> metadataEnds,
       Map<Integer, String> names,
       Optional<List<Integer>> isr,
       LoggedHistory logged) {
@@ -314,10 +318,7 @@ public final class Leadership {
 
   /** The node id of the leader, or of the last one if there is none now; -1 if unknown. */
   public int lastLeader() {
-    return events.stream()
-        .mapToInt(PartitionEvent::leader)
-        .filter(node -> node >= 0)
-        .reduce(-1, (earlier, later) -> later);
+    return PartitionRoles.lastLeader(events);
   }
 
   /** With eligible leader replicas, the ISR of a partition without a leader is empty. */
@@ -334,7 +335,34 @@ public final class Leadership {
   boolean wasReadEarlier(Replica replica, List<Replica> all) {
     return new FollowerLag(events)
         .wasReadEarlier(
-            replica, all, isr.filter(any -> events.isEmpty() || isWhole()), metadataEnds);
+            replica,
+            all,
+            isr.filter(any -> events.isEmpty() || isWhole()),
+            this::metadataEndOffset);
+  }
+
+  private OptionalLong metadataEndOffset(Replica replica) {
+    long offset = metadataEnds.apply(replica).offset();
+    return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
+  }
+
+  /**
+   * Whether a replica's broker is known to have been copied before a time on the controller's
+   * clock.
+   */
+  public boolean wasCopiedBefore(Replica replica, long timeMs) {
+    long copiedMs = metadataEnds.apply(replica).timestampMs();
+    return 0 <= copiedMs && copiedMs < timeMs;
+  }
+
+  /** The node ids of the ISR members that are as good a source as the longer logs. */
+  public Set<Integer> copiedEarlier(List<Replica> all) {
+    return all.stream()
+        .filter(each -> isInSync(each) && isWhole() && each.copy().mayStillRun())
+        .filter(
+            each -> wasReadEarlier(each, all) || new FollowerLag(events).canFetchAllOf(each, all))
+        .flatMap(each -> each.nodeId().stream())
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -344,7 +372,7 @@ public final class Leadership {
    */
   Optional<PartitionEvent> knownToLeaderBefore(PartitionEvent election, Replica leader) {
     OptionalLong end =
-        events.indexOf(election) > 0 ? metadataEnds.apply(leader) : OptionalLong.empty();
+        events.indexOf(election) > 0 ? metadataEndOffset(leader) : OptionalLong.empty();
     return ledBefore(election).stream()
         .filter(
             state ->

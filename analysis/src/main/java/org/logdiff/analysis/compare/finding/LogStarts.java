@@ -6,12 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.logdiff.analysis.assess.PartitionRoles;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.compare.finding.RetentionOfStart.Purge;
 import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.Batches;
 import org.logdiff.analysis.report.NotExamined;
@@ -36,6 +35,10 @@ final class LogStarts {
     PROVEN,
     /** There is a sign of a fault, but the assumptions may well be false. */
     OPEN,
+    /** A purge and a raised retention both fit, because the earlier settings are not known. */
+    WITHOUT_HISTORY,
+    /** The records had expired under a lasting setting, which was then raised. */
+    EXPIRED,
     /** There is no such sign, and the retention is not known. */
     NONE
   }
@@ -53,7 +56,7 @@ final class LogStarts {
       long firstKeptOffset,
       RetentionOfStart retention,
       long atMs,
-      Optional<Purge> purge,
+      Optional<EarlierRetention.Settings> earlier,
       Proof proof,
       List<String> assumptions) {}
 
@@ -62,16 +65,10 @@ final class LogStarts {
     this.notes = notes;
     leadership = context.cluster().leadership();
     TopicPartition partition = TopicPartition.parse(context.partition()).orElseThrow();
-    placement = context.cluster().placement(partition);
+    placement = context.cluster().placement(partition).until(leadership.lastRecordMs());
     int node =
-        context
-            .cluster()
-            .configuration()
-            .given()
-            .described(partition)
-            .filter(now -> now.atMs() != null || leadership.events().isEmpty())
-            .map(now -> now.leader())
-            .orElseGet(leadership::lastLeader);
+        PartitionRoles.lastLeader(
+            partition, leadership.events(), context.cluster().configuration().given());
     leader =
         context.replicas().stream()
             .filter(each -> each.nodeId().equals(Optional.of(node)))
@@ -141,7 +138,7 @@ final class LogStarts {
   }
 
   /** Whether the replica's state is that of one moment. */
-  private static boolean isExact(Replica replica) {
+  static boolean isExact(Replica replica) {
     return replica.fetched().isPresent() || replica.lastStop().isKnownClean();
   }
 
@@ -178,29 +175,38 @@ final class LogStarts {
         batch = batches.next()) {
       newestMs = hasData(batch) ? Math.max(newestMs, batch.maxTimestamp()) : newestMs;
     }
-    Optional<Purge> purge = retention.purgeOf(newestMs);
-    long clusterMs =
-        leadership.events().isEmpty()
-            ? Objects.requireNonNullElse(placement.asOfMs(), 0L)
-            : leadership.lastRecordMs();
-    // A purge dates the deletion. The time of a file may only be that of its last copy.
-    long atMs = purge.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
+    long clusterMs = Objects.requireNonNullElse(placement.asOfMs(), 0L);
+    if (retention.hasExpired(newestMs, clusterMs)) { // d
+      return Optional.empty();
+    }
+    EarlierRetention history =
+        new EarlierRetention(replica, holder, context.cluster().configuration(), newestMs);
+    Optional<EarlierRetention.Settings> earlier = history.find();
+    // A change of settings dates the deletion. The time of a file may only be that of its last
+    // copy.
+    long atMs = earlier.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
     if (retention.hasExpired(newestMs, atMs)) { // d
       return Optional.empty();
     }
-    boolean hasSign = purge.isPresent() || mayLackFiles(replica);
+    boolean hasSign = earlier.isPresent() || mayLackFiles(replica);
     if (!hasSign
-        && (mayHaveShrunk(replica, retention)
+        && (mayHaveShrunk(replica, holder, retention)
             || looksLikeDeleteRecords(replica, holder, retention))) { // e, f
       return Optional.empty();
     }
-    List<String> assumptions = doubts(replica, holder, retention, purge);
+    List<String> assumptions = doubts(replica, holder, retention, earlier);
     Proof proof = assumptions.isEmpty() ? Proof.PROVEN : Proof.OPEN;
     if (!hasSign
         && (retention.assumedSettings().isPresent() || retention.isSizeLimitUnknown())) { // h
       proof = Proof.NONE;
+    } else if (earlier.filter(EarlierRetention.Settings::wereLasting).isPresent()) { // i
+      proof = Proof.EXPIRED;
+      assumptions.clear();
+    } else if (!hasSign && history.mayBeUnrecorded()) { // j
+      proof = Proof.WITHOUT_HISTORY;
+      assumptions.add("the topic's retention was not raised after these records were written");
     }
-    if (retention.isSizeLimitUnknown()) {
+    if (proof != Proof.EXPIRED && retention.isSizeLimitUnknown()) {
       assumptions.add("the brokers' properties files do not set log.retention.bytes");
     }
     batches = new Batches(holder, offsets.first());
@@ -216,7 +222,7 @@ final class LogStarts {
                 Math.max(offsets.first(), batch.baseOffset()),
                 retention,
                 atMs,
-                purge,
+                earlier,
                 proof,
                 assumptions));
       }
@@ -229,15 +235,10 @@ final class LogStarts {
   }
 
   /** Whether the log may have reached retention.bytes, although this copy of it is smaller. */
-  private boolean mayHaveShrunk(Replica replica, RetentionOfStart retention) {
-    return retention.limitsSize()
-        && (retention.isCompacted()
-            || !isExact(replica)
-            || leadership.isOutOfSync(replica)
-            || replica
-                .fetched()
-                .filter(own -> own.logEndOffset() > own.highWatermark())
-                .isPresent());
+  private static boolean mayHaveShrunk(Replica replica, Replica holder, RetentionOfStart retention)
+      throws IOException {
+    return new PastLogSize(replica, holder)
+        .mayHaveReached(retention.limitBytes(), retention.isCompacted());
   }
 
   /** A replica's own retention deletes whole segments. Any other log start came from a leader. */
@@ -259,17 +260,19 @@ final class LogStarts {
             || (isExact(holder) && holder.logEndOffset() >= other.logEndOffset()));
   }
 
-  /** Row i: what has to be assumed, and may well be false. */
+  /** Row k: what has to be assumed, and may well be false. */
   private List<String> doubts(
-      Replica replica, Replica holder, RetentionOfStart retention, Optional<Purge> purge)
-      throws IOException {
+      Replica replica,
+      Replica holder,
+      RetentionOfStart retention,
+      Optional<EarlierRetention.Settings> earlier) {
     List<String> doubts = new ArrayList<>();
     if (mayLackFiles(replica)) {
       doubts.add(
           "the files are missing on " + replica.name() + " itself, and not only in this copy");
     } else if (!isSeenLast(holder, replica)
-        && (purge.isPresent()
-            ? wasCopiedBefore(holder, purge.get().untilMs())
+        && (earlier.isPresent()
+            ? leadership.wasCopiedBefore(holder, earlier.get().untilMs())
             : !retention.refusesDeleteRecords())) {
       doubts.add(holder.name() + " has not deleted these records since it was copied");
     }
@@ -279,11 +282,5 @@ final class LogStarts {
             settings ->
                 doubts.add("the brokers go by " + settings + ", which --config can confirm"));
     return doubts;
-  }
-
-  private static boolean wasCopiedBefore(Replica replica, long timeMs) throws IOException {
-    long copiedMs =
-        MetadataLogEnd.in(replica.view(), replica.directory().resolveSibling("")).timestampMs();
-    return 0 <= copiedMs && copiedMs < timeMs;
   }
 }

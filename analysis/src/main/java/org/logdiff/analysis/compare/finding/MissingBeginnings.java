@@ -145,13 +145,14 @@ public final class MissingBeginnings {
                 + gap.retention().presentSettings()
                 + ", no broker deletes all of these records yet",
             "5.5"));
-    gap.purge()
+    gap.earlier()
         .ifPresent(
-            purge ->
+            settings ->
                 steps.add(
                     new Step(
                         Confidence.OBSERVED,
-                        purge.inWords() + ", and each broker checks its retention at its own time",
+                        settings.inWords()
+                            + ", and each broker checks its retention at its own time",
                         null)));
     steps.add(
         new Step(
@@ -174,9 +175,7 @@ public final class MissingBeginnings {
                 + ", which "
                 + gap.holder().name()
                 + " has. "
-                + (gap.retention().assumedSettings().isPresent() ? "The assumed" : "The present")
-                + " settings do not explain this"
-                + gap.purge().map(purge -> ", but " + purge.inWords()).orElse(""))
+                + cause(gap))
         .confidence(gap.assumptions().isEmpty() ? Confidence.DERIVED : Confidence.INFERRED)
         .among(gap.offsets().first(), List.of(gap.offsets()))
         .reasoning(steps)
@@ -192,14 +191,31 @@ public final class MissingBeginnings {
         .detail(
             Detail.NONE
                 .with(Detail.Fact.FIRST_FILES_MAY_BE_UNCOPIED, mayLackFiles)
+                .with(Detail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
+                .with(Detail.Fact.RETENTION_MAY_BE_RAISED, gap.proof() == Proof.WITHOUT_HISTORY)
                 .with(Detail.Fact.REFUSES_DELETE_RECORDS, gap.retention().refusesDeleteRecords()))
         .exhibits(
             new Exhibits()
                 .batch(
                     gap.holder(),
                     gap.firstKeptOffset(),
-                    "the first of these records that has not expired")
+                    "the first of these records that the present settings keep")
                 .toList())
         .build();
+  }
+
+  private static String cause(Gap gap) {
+    return switch (gap.proof()) {
+      case EXPIRED ->
+          "These records had expired, because "
+              + gap.earlier().orElseThrow().inWords()
+              + ", and each broker checks its retention at its own time";
+      case WITHOUT_HISTORY ->
+          "Either the retention was raised after these records had expired, which is harmless, or a short purge deleted them on only some brokers; the evidence has no history of the settings to tell";
+      case PROVEN, OPEN, NONE ->
+          (gap.retention().assumedSettings().isPresent() ? "The assumed" : "The present")
+              + " settings do not explain this"
+              + gap.earlier().map(settings -> ", but " + settings.inWords()).orElse("");
+    };
   }
 }

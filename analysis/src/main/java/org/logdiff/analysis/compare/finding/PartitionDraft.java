@@ -143,7 +143,7 @@ public final class PartitionDraft implements Cloneable {
 
   /** The names of the replicas that are in a state, by the findings so far. */
   public List<String> replicasThatAre(ReplicaState state) {
-    return new ReplicaStates(findings, notExamined).names(replicas, state);
+    return new ReplicaStates(findings, notExamined, placement).names(replicas, state);
   }
 
   public void setFindings(List<Finding> all) {

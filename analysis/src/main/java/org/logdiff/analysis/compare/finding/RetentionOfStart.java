@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -15,31 +13,22 @@ import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.layout.PartitionDirectory;
 
-/**
- * What the topic's retention, now or earlier, says about the records below a replica's log start.
- */
+/** What the topic's present retention says about the records below a replica's log start. */
 final class RetentionOfStart {
-  private static final List<ConfigKey> KEYS =
+  static final List<ConfigKey> KEYS =
       List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
 
   /** The broker's clock may be ahead of the one that dates the evidence. */
-  private static final long CLOCKS_APART_MS = Duration.ofMinutes(5).toMillis();
+  static final long CLOCKS_APART_MS = Duration.ofMinutes(5).toMillis();
 
   private final Replica replica;
-  private final TopicConfiguration topic;
+
   private final ReplicaConfig now;
   private final RetentionRule rule;
 
-  /** Earlier settings that deleted more than the present ones. */
-  record Purge(String settings, long untilMs) {
-    String inWords() {
-      return "the topic had " + settings + " until " + UtcTime.of(untilMs);
-    }
-  }
-
   RetentionOfStart(Replica replica, TopicConfiguration topic) {
     this.replica = replica;
-    this.topic = topic;
+
     now = topic.last(replica.nodeId());
     rule = RetentionRule.of(now);
   }
@@ -69,48 +58,19 @@ final class RetentionOfStart {
     return now.isDeleted() && !now.value(ConfigKey.RETENTION_BYTES).isKnown();
   }
 
-  boolean limitsSize() {
-    return rule.retentionBytes() >= 0;
+  /** Negative for no limit. */
+  long limitBytes() {
+    return rule.retentionBytes();
   }
 
   /** Retention by size never leaves fewer bytes than its limit. */
   boolean isExplainedBySize() {
-    return leavesEnough(rule);
-  }
-
-  private boolean leavesEnough(RetentionRule limits) {
-    return limits.retentionBytes() >= 0 && replica.originalBytes() >= limits.retentionBytes();
+    return limitBytes() >= 0 && replica.originalBytes() >= limitBytes();
   }
 
   /** Without a timestamp, a broker goes by the time of a file that is gone. */
   boolean hasExpired(long timestampMs, long atMs) {
     return rule.isOld(timestampMs, atMs + CLOCKS_APART_MS);
-  }
-
-  /** The latest settings under which a record of this time could go, although it cannot now. */
-  Optional<Purge> purgeOf(long timestampMs) {
-    TreeSet<Long> changesMs = new TreeSet<>();
-    KEYS.forEach(
-        key ->
-            topic.history(key, replica.nodeId()).stream()
-                .skip(1)
-                .forEach(each -> changesMs.add(each.fromMs())));
-    for (long untilMs : changesMs.descendingSet()) {
-      ReplicaConfig then = topic.at(replica.nodeId(), untilMs - 1);
-      RetentionRule earlier = RetentionRule.of(then);
-      if (!earlier.equals(rule)
-          && (earlier.isOld(timestampMs, untilMs)
-              || (timestampMs < untilMs && leavesEnough(earlier)))) {
-        return Optional.of(
-            new Purge(
-                text(
-                    then,
-                    KEYS.stream()
-                        .filter(key -> !then.value(key).text().equals(now.value(key).text()))),
-                untilMs));
-      }
-    }
-    return Optional.empty();
   }
 
   /**
@@ -133,7 +93,7 @@ final class RetentionOfStart {
     return text(now, now.isDeleted() ? KEYS.stream().skip(1) : KEYS.stream().limit(1));
   }
 
-  private static String text(ReplicaConfig config, Stream<ConfigKey> keys) {
+  static String text(ReplicaConfig config, Stream<ConfigKey> keys) {
     return keys.map(key -> key.kafkaName() + "=" + config.value(key).text())
         .collect(Collectors.joining(" and "));
   }

@@ -340,6 +340,7 @@ public final class PartitionJob {
               .until(witnesses.metadata().lastRecordMs())
               .with(followerReads(replicas, cluster))
               .with(forecast)
+              .withCopiedEarlier(cluster.leadership().copiedEarlier(replicas))
               .withBrokersOf(replicas),
           compared.findings().isEmpty() ? List.of() : cluster.leadership().latestReigns());
       new WrittenKeys(replicas, scratch).addTo(compared);

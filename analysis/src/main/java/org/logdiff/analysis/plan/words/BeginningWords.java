@@ -39,18 +39,47 @@ record BeginningWords(Subject subject) {
   }
 
   Advice confirm() {
-    return new AdviceBuilder(
-            "Confirm on the brokers that the beginning of " + subject.partitions() + " is missing")
-        .say(
-            "Running brokers report their log starts and their retention. If this comparison finds the same, follow its plan.",
-            ClusterWords.fromCluster("logdiff").andPartitions(subject.directories()).and("--plan"))
-        .say(
-            "Otherwise compare the names of the segment files with the broker's own, because a broker notices removed files only at its next start. Copy again what differs, and add the broker's properties file with --config. If the finding is then gone, leave out its other steps.")
-        .build();
+    int unrecorded = subject.targets(Provision.ASK_ABOUT_RAISED_RETENTION).size();
+    boolean onlyAsks = unrecorded == subject.targets().size();
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            onlyAsks
+                ? "Find out whether the retention of "
+                    + subject.topics()
+                    + " was raised. If so, the records had expired, and this finding needs no other step"
+                : "Confirm on the brokers that the beginning of "
+                    + subject.partitions()
+                    + " is missing");
+    advice.sayIf(
+        unrecorded > 0,
+        "The controllers' metadata log has the recent changes of a topic's settings, so compare with --bootstrap-controller, or with a controller's log dir. For older changes, for the brokers' properties files and on ZooKeeper, ask those who manage the topic. If a lasting retention.ms or retention.bytes was raised, or delete was taken out of cleanup.policy, mute the finding with --known. Otherwise the missing beginning is confirmed.");
+    return onlyAsks
+        ? advice.build()
+        : advice
+            .say(
+                "Running brokers report their log starts and their retention. If this comparison finds the same, follow its plan.",
+                ClusterWords.fromCluster("logdiff")
+                    .andPartitions(subject.directories())
+                    .and("--plan"))
+            .say(
+                "Otherwise compare the names of the segment files with the broker's own, because a broker notices removed files only at its next start. Copy again what differs, and add the broker's properties file with --config. If the finding is then gone, leave out its other steps.")
+            .build();
   }
 
   Advice export() {
     String holders = subject.ofEach(target -> of(target).holder().name());
+    if (subject.targets(Provision.BEGINNING_HAD_EXPIRED).size() == subject.targets().size()) {
+      return new AdviceBuilder(
+              "If anybody still wants the expired records of "
+                  + subject.partitions()
+                  + ", export them"
+                  + subject.one(" from " + holders, "")
+                  + " before the leader changes (logdiff export)")
+          .say(
+              "No replica needs a repair. Read the records from " + holders + ".",
+              subject.targets().stream().map(this::exportOf).toList())
+          .build();
+    }
     boolean offersPurge = subject.has(Provision.OFFER_PURGE);
     return new AdviceBuilder(
             "Export the missing records of "

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.RecordPoint;
 
@@ -20,7 +20,7 @@ class LeaderlessAbsenceTest {
             null,
             "foo",
             List.of(ledBy(1, 0), ledBy(-1, 20), ledBy(1, 720), ledBy(-1, 900)),
-            any -> OptionalLong.empty(),
+            any -> MetadataLogEnd.NONE,
             Map.of());
     assertEquals(
         leaderlessMs,

@@ -24,7 +24,7 @@ final class WatchRun {
   Run of(Evidence evidence, List<String> words, Path output) throws Exception {
     List<String> command = new ArrayList<>(List.of(System.getProperty("logdiff.launcher")));
     command.addAll(words);
-    command.addAll(List.of("--listen", address, "--compare-every", "1m"));
+    command.addAll(List.of("--listen", address, "--compare-every", "15s", "--observe-every", "5s"));
     double startSeconds = System.currentTimeMillis() / 1000.0;
     Process watch =
         new ProcessBuilder(command)
