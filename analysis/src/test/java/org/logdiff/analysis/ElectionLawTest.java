@@ -180,6 +180,64 @@ class ElectionLawTest {
         steps(report));
   }
 
+  /**
+   * Each broker checks its retention every three minutes. Broker 2 is one check ahead at the end.
+   */
+  private static String steadyRetention(int checks) {
+    return "policy delete | keep 200000"
+        + " | a=1 | roll | wait 180000 | sweep 1 | sweep 2 | sweep 3".repeat(checks)
+        + " | b=1 | roll | wait 100000 | sweep 2";
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, keep 90000000",
+    "30, keep 90000000",
+    "3, policy compact",
+    "3, keep 90000000 | wait 9 | keep 1 | wait 9 | keep 90000000"
+  })
+  void aRaisedRetentionIsAWarningWithAnExport(int checks, String change) throws Exception {
+    PartitionReport report = report(steadyRetention(checks) + " | " + change, KNOWN, logDirs -> {});
+    assertEquals(Verdict.CONSISTENT, report.verdict());
+    assertEquals("export-beginning", steps(report));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12000", "90000"})
+  void aShortPurgeAfterALastingRetentionIsAnError(long purgeMs) throws Exception {
+    String life =
+        steadyRetention(30) + " | keep 1 | wait " + purgeMs + " | c=1 | sweep 2 | keep 90000000";
+    assertEquals(Verdict.INCONSISTENT, report(life, KNOWN, logDirs -> {}).verdict());
+  }
+
+  @Test
+  void withoutAHistoryBothCausesAreNamed() throws Exception {
+    PartitionReport report =
+        report(
+            "policy delete | a=1 | roll | b=1 | roll | c=1 | old 1 1 | old 2 2",
+            List.of("log.retention.hours=168", "log.retention.bytes=-1"),
+            logDirs -> {});
+    assertEquals(Verdict.UNDETERMINED, report.verdict());
+    assertTrue(report.findings().get(0).summary().matches(".*was raised.*or a short purge.*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "delete, 100, true",
+    "delete, 100000, false",
+    "'compact,delete', 200, true",
+    "'compact,delete', 100000, false"
+  })
+  void aSizeLimitExplainsOnlyALogThatIsNearIt(String policy, long limit, boolean isExplained)
+      throws Exception {
+    PartitionReport report =
+        report(
+            "policy " + policy + " | a=1 | roll | b=1 | old 2 1",
+            List.of("log.retention.hours=168", "log.retention.bytes=" + limit),
+            logDirs -> Files.delete(logDirs.get(1).resolve(".kafka_cleanshutdown")));
+    assertEquals(isExplained, report.verdict() == Verdict.CONSISTENT);
+  }
+
   private static String steps(PartitionReport report) {
     return Planner.resultOf(PartitionFacts.of(report)).plan().steps().stream()
         .flatMap(step -> Stream.concat(step.actions().stream(), step.alternatives().stream()))

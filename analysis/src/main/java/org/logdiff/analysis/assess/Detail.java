@@ -197,6 +197,8 @@ public record Detail(
 
     /** The logs differ where no follower truncates, so no start or election makes them equal. */
     SURVIVES_TRUNCATION,
+    /** The replicas have the same records, but the value or the headers of some differ. */
+    RECORD_IS_ALTERED,
 
     /** The broker builds the missing index by itself. */
     INDEX_IS_BUILT_AT_START,

@@ -174,7 +174,10 @@ public final class ReplicaStates {
                   ? ReplicaState.PROBABLY_WRONG
                   : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;
-          case CONTRADICTION -> ReplicaState.ONLY_COPY;
+          case CONTRADICTION ->
+              finding.detail().has(Detail.Fact.RECORD_IS_ALTERED)
+                  ? ReplicaState.PROBABLY_WRONG
+                  : ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;
           case DIVERGED_TAIL ->
               finding.detail().has(Detail.Fact.AWAITS_ELECTION) ? null : ReplicaState.DIVERGED_TAIL;

@@ -30,7 +30,7 @@ final class ReplicaWalk {
   private final SegmentCursor spans;
   private final RecordCursor records = new RecordCursor();
   private final MarkerReader markers = new MarkerReader();
-  private final WalkedLog producers = new WalkedLog();
+  private final WalkedLog producers;
   private final List<ReplicaCheck> checks;
   private final BatchCheck[] batchChecks;
   private final List<RecordCheck> recordChecks = new ArrayList<>();
@@ -48,6 +48,7 @@ final class ReplicaWalk {
       Replica replica, List<ReplicaCheck> checks, boolean decodesRecords, SpareThreads spare) {
     this.replica = replica;
     this.checks = checks;
+    producers = new WalkedLog(replica);
     this.decodesRecords = decodesRecords;
     List<BatchCheck> ofBatches = new ArrayList<>();
     for (ReplicaCheck check : checks) {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.Replica;
@@ -38,6 +39,16 @@ final class WalkedLog {
 
   /** Where the last segment began that is missing with a marker. */
   private long missingFromOffset = NONE;
+
+  private final long logStartOffset;
+
+  /** By producer id, where the transactions begin that the broker takes for open at its start. */
+  private final Map<Long, Long> inherited;
+
+  WalkedLog(Replica replica) {
+    logStartOffset = replica.logStartOffset();
+    inherited = InheritedTransactions.of(replica).firstOffsets();
+  }
 
   /** The state of a producer; null if the log has shown nothing of it so far. */
   ProducerState producer(long producerId) {
@@ -173,11 +184,21 @@ final class WalkedLog {
   /** Takes the batch that was reached. */
   void apply(WalkedBatch batch) {
     nextOffset = Math.max(nextOffset, batch.lastOffset() + 1);
-    if (batch.header().hasProducerId()) {
+    if (batch.header().hasProducerId() && !hasEndedBelowLogStart(batch)) {
       producers.add(batch.header(), batch.kind(), batch.coordinatorEpoch());
       if (batch.kind() == ProducerEvent.Kind.OTHER_CONTROL) {
         hidden.add(batch.baseOffset(), batch.lastOffset());
       }
     }
+  }
+
+  /**
+   * A cleaner can remove the marker of data that it keeps below the log start offset (seen with
+   * {@code Cleaner}, Kafka 4.4.0). So only the broker's own state says whether such data is open.
+   */
+  private boolean hasEndedBelowLogStart(WalkedBatch batch) {
+    return batch.isTransactionalData()
+        && batch.lastOffset() < logStartOffset
+        && batch.lastOffset() < inherited.getOrDefault(batch.header().producerId(), Long.MAX_VALUE);
   }
 }

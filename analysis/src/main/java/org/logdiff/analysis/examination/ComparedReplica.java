@@ -55,7 +55,11 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   public Optional<Finding> conflict(boolean countsTail) {
     return findings()
         .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
-        .filter(finding -> countsTail || finding.replica() == null)
+        .filter(
+            finding ->
+                countsTail
+                    || finding.replica() == null
+                    || finding.detail().has(Detail.Fact.RECORD_IS_ALTERED))
         .findFirst();
   }
 

@@ -160,6 +160,7 @@ public enum Provision {
   RESET_GROUP_OFFSETS(PRODUCE_AGAIN.types),
   SALVAGE_FOR_FOLLOWERS(FileAction.SALVAGE),
   REBUILD_DIVERGED_REPLICA(CHOOSE_REPLICA),
+  COMPARE_ALTERED_RECORDS(CHOOSE_REPLICA),
   RELEASE_BY_OUTCOME(Note.RELEASE_CONSUMERS),
   STOP_CONSUMERS_BEFORE_START(Note.COMMIT_OFFSETS_AGAIN),
   REPLACE_TRANSACTIONAL_ID(ClusterAction.ABORT_TRANSACTION),
@@ -437,6 +438,12 @@ public enum Provision {
       case SALVAGE_FOR_FOLLOWERS ->
           finding(each -> each.detail().has(Detail.Fact.BLOCKS_FOLLOWER))
               .or(target -> !target.sources().isEmpty());
+      case COMPARE_ALTERED_RECORDS ->
+          partition(
+              each ->
+                  each.allFindings().stream()
+                      .filter(KindMeaning::asksWhoIsCorrect)
+                      .allMatch(one -> one.detail().has(Detail.Fact.RECORD_IS_ALTERED)));
       case REBUILD_DIVERGED_REPLICA ->
           finding(each -> each.detail().has(Detail.Fact.SURVIVES_TRUNCATION));
       case RELEASE_BY_OUTCOME ->

@@ -19,7 +19,6 @@ import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
@@ -181,14 +180,19 @@ public record Target(
   }
 
   /**
-   * The replicas that have the records of an earlier leader epoch where the logs differ. Empty
-   * unless nothing else is at issue, and a reassignment can leave them out.
+   * The replicas that have the records of an earlier leader epoch where the logs differ, or that
+   * alone have an altered record. Empty unless nothing else is at issue, and a reassignment can
+   * leave them out.
    */
   public List<Broker> outdated() {
     List<Finding> open =
         assessment.allFindings().stream().filter(KindMeaning::asksWhoIsCorrect).toList();
     List<Broker> named =
-        assessment.replicas(ReplicaState.ONLY_COPY).stream().map(AssessedReplica::broker).toList();
+        assessment.replicas().stream()
+            .filter(
+                replica -> open.stream().anyMatch(each -> replica.name().equals(each.replica())))
+            .map(AssessedReplica::broker)
+            .toList();
     return open.stream()
                 .allMatch(
                     each ->

@@ -106,7 +106,7 @@ public final class InheritedTransactions {
   }
 
   /** First offset of each, by producer id. */
-  Map<Long, Long> firstOffsets() {
+  public Map<Long, Long> firstOffsets() {
     Map<Long, Long> firstOffsets = new HashMap<>();
     byProducer.forEach((id, entry) -> firstOffsets.put(id, entry.currentTxnFirstOffset()));
     return firstOffsets;

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -70,6 +71,9 @@ public final class Lineage {
 
   private final int[] latestEpochs;
 
+  /** By offset, the conflicts at which no lineage parts. */
+  private final Map<Long, RecordVersions> altered = new TreeMap<>();
+
   /** By replica, the partition of which it is a copy. */
   private final Map<Integer, TopicPartition> copies = new HashMap<>();
 
@@ -88,6 +92,7 @@ public final class Lineage {
     for (int r = 0; r < count; r++) {
       latestEpochs[r] = latestEpochOf(replicas.get(r));
     }
+    findAlteredRecords();
     partedAt = new long[count][count];
     for (int p = 0; p < count; p++) {
       partedAt[p][p] = NOWHERE;
@@ -121,6 +126,31 @@ public final class Lineage {
   /** The replicas that are not known to be copies of another partition. */
   private IntStream own() {
     return IntStream.range(0, replicas.size()).filter(r -> !copies.containsKey(r));
+  }
+
+  /** A conflict that is not listed may be a parting, and so is every conflict above a parting. */
+  private void findAlteredRecords() throws IOException {
+    if (survey.conflicts.notListed() > 0) {
+      return;
+    }
+    for (long offset :
+        survey.conflicts.listed().stream()
+            .filter(each -> !each.isHeaderOnly())
+            .mapToLong(Conflicts.Conflict::offset)
+            .distinct()
+            .sorted()
+            .toArray()) {
+      RecordVersions versions = RecordVersions.at(offset, replicas);
+      if (!versions.areOfOneRecord()) {
+        return;
+      }
+      altered.put(offset, versions);
+    }
+  }
+
+  /** The records whose value or headers differ between replicas of one lineage. */
+  public List<RecordVersions> altered() {
+    return List.copyOf(altered.values());
   }
 
   public List<Parting> partings() {
@@ -251,7 +281,7 @@ public final class Lineage {
 
   private Stream<Conflicts.Conflict> conflicts(int p, int q) {
     return survey.conflicts.listed().stream()
-        .filter(conflict -> !conflict.isHeaderOnly())
+        .filter(conflict -> !conflict.isHeaderOnly() && !altered.containsKey(conflict.offset()))
         .filter(
             conflict ->
                 (conflict.replica() == p && conflict.other() == q)

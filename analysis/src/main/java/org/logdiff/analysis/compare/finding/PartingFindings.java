@@ -82,7 +82,11 @@ public final class PartingFindings {
     return builder(
             FindingKind.CONFLICTING_RECORD,
             parting,
-            "the logs of " + both + " diverge at offset " + parting.offset())
+            "the logs of "
+                + both
+                + " diverge at offset "
+                + parting.offset()
+                + new AlteredRecords(context).remarksAt(parting.offset()))
         .detail(Detail.of(Detail.Fact.SURVIVES_TRUNCATION))
         .reasoning(
             List.of(

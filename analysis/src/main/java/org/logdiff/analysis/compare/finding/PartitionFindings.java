@@ -277,6 +277,7 @@ public final class PartitionFindings {
     List<Finding> findings = new ArrayList<>(logFindings.findings());
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
+    findings.addAll(new AlteredRecords(context).of(evidence.lineage()));
     findings.addAll(new OnlyCopyFindings(context).findings());
     findings.addAll(
         new OpenOnAll(

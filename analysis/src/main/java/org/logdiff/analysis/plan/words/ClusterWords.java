@@ -142,7 +142,10 @@ record ClusterWords(Subject subject) {
                   subject.has(ACCEPT_MARKER_FINDINGS),
                   "A finding about a transaction marker stays until compaction has removed the old records. Give its fingerprint to --known.")
               .build();
-      case CHOOSE_REPLICA -> chooseReplica();
+      case CHOOSE_REPLICA ->
+          subject.targets(Provision.COMPARE_ALTERED_RECORDS).size() == subject.targets().size()
+              ? new AlteredRecordWords(subject).choose()
+              : chooseReplica();
       case ABORT_TRANSACTION -> new TransactionWords(subject).abort();
       case COMMIT_TRANSACTION -> new TransactionWords(subject).commit();
       case COMPARE -> compareAgain();
@@ -464,7 +467,11 @@ record ClusterWords(Subject subject) {
             .say(
                 "With the teams that produce to the topic, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.");
     return new RebuildWords(subject)
-        .ofOutdated(advice)
+        .ofOutdated(
+            advice,
+            subject.has(Provision.COMPARE_ALTERED_RECORDS)
+                ? "the later leader epoch, or else of the replicas that agree"
+                : "the later leader epoch, as Kafka's truncation would")
         .say(subject.writingAgain("Write again what is still wanted of the others' records."))
         .risk("What only the other replicas have is gone from the cluster afterwards.");
   }

@@ -443,7 +443,7 @@ record RebuildWords(Subject subject) {
   }
 
   /** Adds the commands for the choice that Kafka's own truncation would have made. */
-  AdviceBuilder ofOutdated(AdviceBuilder advice) {
+  AdviceBuilder ofOutdated(AdviceBuilder advice, String keptSide) {
     Map<TopicPartition, List<Integer>> kept = new LinkedHashMap<>();
     Map<TopicPartition, List<Integer>> all = new LinkedHashMap<>();
     Map<Integer, List<TopicPartition>> dropped = new TreeMap<>();
@@ -461,7 +461,9 @@ record RebuildWords(Subject subject) {
     }
     return advice
         .say(
-            "The following commands are only for the choice to keep the records of the later leader epoch, as Kafka's truncation would. They rebuild "
+            "The following commands are only for the choice to keep the records of "
+                + keptSide
+                + ". They rebuild "
                 + subject.ofEach(
                     target ->
                         target.outdated().isEmpty()
@@ -470,7 +472,7 @@ record RebuildWords(Subject subject) {
                 + ". Check that the lists have all replicas, that all are running and in the ISR, and that the remaining ones satisfy min.insync.replicas.",
             describe())
         .say(
-            "Take the outdated replicas out.",
+            "Take those replicas out.",
             TOOLS.writeAssignment("kept.json", kept),
             TOOLS.reassign("kept.json"))
         .say(

@@ -108,10 +108,7 @@ public final class AnswerWords {
             (broker, value) ->
                 brokers
                     .computeIfAbsent(
-                        value
-                            .map(each -> "the value at offset " + each.offset())
-                            .orElse("no value"),
-                        any -> new ArrayList<>())
+                        value.map(this::valueInWords).orElse("no value"), any -> new ArrayList<>())
                     .add(broker));
     answer.advise(
         "Compare the replicas, to learn whether one is only behind or is wrong, and for the plan:",
@@ -122,6 +119,25 @@ public final class AnswerWords {
             brokers.entrySet().stream()
                 .map(each -> each.getKey() + " on " + Words.and(each.getValue()))
                 .collect(Collectors.joining("; ")));
+  }
+
+  /** Replicas can have different values at one offset. */
+  private String valueInWords(Write value) {
+    List<?> versions =
+        subject.servedBy().values().stream()
+            .flatMap(Optional::stream)
+            .filter(each -> each.offset() == value.offset())
+            .map(Write::valueHash)
+            .distinct()
+            .toList();
+    int number = versions.indexOf(value.valueHash());
+    return switch (number) {
+          case 0 -> versions.size() == 1 ? "the value" : "one value";
+          case 1 -> "another value";
+          default -> "value number " + (number + 1);
+        }
+        + " at offset "
+        + value.offset();
   }
 
   private String aboveHighWatermark() {

@@ -18,11 +18,10 @@ record Evidence(String name, String way, Truth truth, int stopped) {
 
   enum Truth {
     HEALTHY,
-    /**
-     * The cluster is healthy, but the evidence lacks a replica, some of its files, or the history
-     * of its settings.
-     */
+    /** The cluster is healthy, but the evidence lacks a replica or some of its files. */
     INCOMPLETE,
+    /** The retention was raised, and the evidence has no history to tell that from a purge. */
+    UNRECORDED_CHANGE,
     /** All replicas of a partition have lost committed records, or will in an election. */
     LOSS
   }

@@ -81,7 +81,7 @@ record RetentionChanges(Cluster cluster, Control control, Runs runs) {
       for (String topic : PURGED) {
         watch(topic, topic, Truth.LOSS, Truth.LOSS);
       }
-      watch("changed", ALL_CHANGED, Truth.INCOMPLETE, Truth.HEALTHY);
+      watch("changed", ALL_CHANGED, Truth.UNRECORDED_CHANGE, Truth.HEALTHY);
       for (Change change : RAISED) {
         electEachFollower(change.topic());
       }
@@ -179,7 +179,8 @@ record RetentionChanges(Cluster cluster, Control control, Runs runs) {
         evidence(topic, "in place", truth),
         topic,
         cluster.allNodes().stream().map(Server::home).toList());
-    runs.compare(evidence(topic, "live", isRaised ? Truth.INCOMPLETE : truth), topic, brokers());
+    runs.compare(
+        evidence(topic, "live", isRaised ? Truth.UNRECORDED_CHANGE : truth), topic, brokers());
     runs.compare(evidence(topic, "live with controllers", truth), topic, withControllers());
   }
 

@@ -48,6 +48,11 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
       faults.add("calls a transaction stuck");
     }
     json.at("/plan/steps").findValuesAsText("type").stream()
+        // The true answer to that question ends the plan.
+        .takeWhile(
+            type ->
+                evidence.truth() != Evidence.Truth.UNRECORDED_CHANGE
+                    || !type.equals("confirm-log-starts"))
         .filter(type -> type.equals("stop") || HARMFUL_STEP.matcher(type).matches())
         .distinct()
         .forEach(type -> faults.add("plans " + type));
@@ -97,6 +102,7 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
     return status == (command().equals("txns") ? 2 : 3)
         && !json.isMissingNode()
         && (evidence.truth() == Evidence.Truth.INCOMPLETE
+            || evidence.truth() == Evidence.Truth.UNRECORDED_CHANGE
             || startsRunningBroker()
             || asksWhetherRunning()
             || asksForController());
