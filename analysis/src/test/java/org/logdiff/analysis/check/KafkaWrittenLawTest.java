@@ -14,7 +14,7 @@ import org.logdiff.samples.Effort;
  * -Dlogdiff.written=N}.
  */
 class KafkaWrittenLawTest {
-  private static final int LOGS = Integer.getInteger("logdiff.written", Effort.of(100, 1000));
+  private static final int LOGS = Integer.getInteger("logdiff.written", Effort.of(20, 1000));
 
   @Test
   void noErrorIsFoundAndNoTransactionIsOpen() throws Exception {

@@ -135,7 +135,10 @@ record AlteredRecords(PartitionContext context) {
                 new Effect(
                     Words.and(fewer),
                     null,
-                    "consumers get its version of the record at offset " + offset,
+                    "consumers that read from "
+                        + Words.or(fewer)
+                        + " get another version of offset "
+                        + offset,
                     fewer,
                     null)))
         .exhibits(exhibits.toList())

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AffectedTransaction;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
@@ -285,7 +286,9 @@ public final class PartitionRiskAssessment {
                               .anyMatch(range -> range.contains(record.offset())));
       if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
           || isLostAtStart(finding)
-          || (KindTable.lacksBeginning(finding) && !options.known().contains(finding.fingerprint()))
+          || ((KindTable.lacksBeginning(finding)
+                  || finding.detail().has(Detail.Fact.EXPIRED_BY_EARLIER_SETTING))
+              && !options.known().contains(finding.fingerprint()))
           || (KindMeaning.of(finding) == KindMeaning.AT_RISK && !isListed)) {
         findings.add(finding);
       }
