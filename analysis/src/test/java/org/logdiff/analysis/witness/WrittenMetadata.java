@@ -34,6 +34,11 @@ public final class WrittenMetadata {
     return this;
   }
 
+  public WrittenMetadata electsController(int epoch) {
+    log.leaderEpoch(epoch, nextOffset);
+    return this;
+  }
+
   public WrittenMetadata registers(int broker) {
     return add(new RegisterBrokerRecord().setBrokerId(broker).setBrokerEpoch(nextOffset));
   }
