@@ -76,8 +76,8 @@ final class JoinedRecords {
     return begunByMs.getOrDefault(open.producerId(), Long.MAX_VALUE)
             < startMs - ClockSkew.ASSUMED_MS
         || (startMs >= 0
-            && BatchAfterAbort.isAmong(
-                scan.lastBatchesOf(open.producerId()), open.openFirstOffset()));
+            && BatchAfterAbort.among(scan.lastBatchesOf(open.producerId()), open.openFirstOffset())
+                .isPresent());
   }
 
   /**

@@ -27,18 +27,7 @@ public final class BatchAfterAbort {
   /**
    * @param batches the producer's last ones
    */
-  static Optional<BatchAfterAbort> among(List<ProducerBatch> batches, long firstOffset) {
-    return withAnyTimestamp(batches, firstOffset)
-        .filter(each -> each.isStampedBeforeAbort() && !each.mayBeRepeated());
-  }
-
-  /** Whether an ABORT of the same producer epoch precedes the batch, whatever its timestamp is. */
-  public static boolean isAmong(List<ProducerBatch> batches, long firstOffset) {
-    return withAnyTimestamp(batches, firstOffset).isPresent();
-  }
-
-  private static Optional<BatchAfterAbort> withAnyTimestamp(
-      List<ProducerBatch> batches, long firstOffset) {
+  public static Optional<BatchAfterAbort> among(List<ProducerBatch> batches, long firstOffset) {
     return IntStream.range(1, batches.size())
         .filter(index -> batches.get(index).firstOffset() == firstOffset)
         .filter(
@@ -46,7 +35,8 @@ public final class BatchAfterAbort {
                 batches.get(index - 1).type() == ProducerBatch.Type.ABORT
                     && batches.get(index - 1).epoch() == batches.get(index).epoch())
         .mapToObj(index -> new BatchAfterAbort(batches, index))
-        .findFirst();
+        .findFirst()
+        .filter(each -> each.isStampedBeforeAbort() && !each.mayBeRepeated());
   }
 
   /** Whether the batch is older than a transaction, even if the clocks differ a little. */

@@ -17,17 +17,12 @@ import org.logdiff.analysis.witness.alignment.Match;
 record EarlierStart(
     OutlookJudge.Evidence evidence, OpenData data, CoordinatorEntry entry, OpenDataOwners owners) {
 
-  /** Whether anything suggests an earlier start, or a late batch is not ruled out. */
-  boolean isSuggested(Optional<PossiblyLateBatch> afterAbort) {
+  /** Whether anything suggests an earlier start. */
+  boolean isSuggested() {
     return data.hasSeveralEpochs()
         || hasUnseenBeginning()
         || (mayShareEpoch()
-            && (seemsToLackMarkerWithin()
-                || isShownByBrokers()
-                || isSuggestedByTimestamps()
-                || afterAbort
-                    .filter(batch -> !batch.isOfTransaction(startMs(), previousDecidedMs()))
-                    .isPresent()));
+            && (seemsToLackMarkerWithin() || isShownByBrokers() || isSuggestedByTimestamps()));
   }
 
   /**

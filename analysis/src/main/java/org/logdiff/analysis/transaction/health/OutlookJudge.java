@@ -190,7 +190,7 @@ public final class OutlookJudge {
       return outlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, end, lost);
     }
     if (reason.waiting() == Outlook.Waiting.HELPS) {
-      if (seemsToBeginEarlier(reason)) { // aa
+      if (seemsToBeginEarlier()) { // aa
         return outlook(Reason.BEGAN_EARLIER, end, List.of());
       }
       if (listsPartition()
@@ -210,34 +210,8 @@ public final class OutlookJudge {
     return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
   }
 
-  private boolean seemsToBeginEarlier(Reason reason) {
-    return mayHaveJoinedAfterOutage()
-        || (entry != null
-            && earlierStart().isSuggested(possiblyLateBatch(reason, entry.startMs())));
-  }
-
-  /**
-   * Empty for a transaction that may have only just begun and that nothing holds up, because
-   * healthy clusters have those after every abort (decision 206).
-   *
-   * @param startMs by the coordinator's log; -1 if unknown
-   */
-  private Optional<PossiblyLateBatch> possiblyLateBatch(Reason reason, long startMs) {
-    if (!data.followsAbortOfSameEpoch() || data.records() == 0) {
-      return Optional.empty();
-    }
-    long copiedMs =
-        YoungTransactions.copiedMs(
-            evidence.age(),
-            Math.max(evidence.coordinators().newestMs(log), log.currentAsOfMs(data.producerId())));
-    boolean isSurelyHeld =
-        reason == Reason.COORDINATOR_OFFLINE
-            || shortIsrs(reason).stream().anyMatch(ShortIsr::refusesWrites)
-            || mayCoordinatorBeBlocked()
-            || !YoungTransactions.mayInclude(data, startMs, evidence.age().lastWriteMs());
-    return !isSurelyHeld && YoungTransactions.mayInclude(data, startMs, copiedMs)
-        ? Optional.empty()
-        : Optional.of(new PossiblyLateBatch(data, Math.max(copiedMs, startMs), isSurelyHeld));
+  private boolean seemsToBeginEarlier() {
+    return mayHaveJoinedAfterOutage() || (entry != null && earlierStart().isSuggested());
   }
 
   /** Row aa's doubt, for the rows in which the coordinator cannot act or its log cannot decide. */
@@ -249,7 +223,7 @@ public final class OutlookJudge {
           COORDINATOR_OFFLINE,
           COORDINATOR_CHANGED,
           NO_TIMEOUT ->
-          seemsToBeginEarlier(reason);
+          seemsToBeginEarlier();
       case TOO_OLD, NO_ENTRY, ENTRY_OLDER ->
           isEntryOutdated
               || new UnattributedData(
@@ -258,7 +232,7 @@ public final class OutlookJudge {
                       evidence.history(),
                       suspected,
                       mayCoordinatorBeBlocked())
-                  .mayBeJoined(possiblyLateBatch(reason, -1));
+                  .mayBeJoined();
       case LATE_DATA, MARKER_LOST_ON_ALL_REPLICAS ->
           !missing.isEmpty()
               && !listsPartition()

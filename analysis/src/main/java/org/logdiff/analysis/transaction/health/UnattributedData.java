@@ -1,7 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.ProducerProtocol;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
@@ -24,7 +23,7 @@ record UnattributedData(
     boolean mayCoordinatorBeBlocked) {
 
   /** Whether the partition's own log suggests that a later transaction will decide the records. */
-  boolean mayBeJoined(Optional<PossiblyLateBatch> afterAbort) {
+  boolean mayBeJoined() {
     return data.hasSeveralEpochs()
         || (data.records() > 0 && endsBeforeOutage())
         || (data.records() > 0
@@ -32,8 +31,7 @@ record UnattributedData(
             && (data.hasGapWithin()
                 || (data.mayLackDeletedMarker() && mayHaveHadOutage())
                 || wasOpenInOutage()
-                || seemsToHaveComeLate()
-                || afterAbort.filter(batch -> !batch.isSentAfterAbort()).isPresent()));
+                || seemsToHaveComeLate()));
   }
 
   /** With any client, the next transaction may have begun without a batch in this partition. */

@@ -27,11 +27,6 @@ public record WriteTime(long timestampMs, long brokerBeforeMs, long brokerAfterM
     return isPlausible() && timestampMs <= copiedMs + YoungTransactions.MOST_AGE_MS;
   }
 
-  /** Whether the timestamp is a broker's, as with LogAppendTime. */
-  boolean isAppendTime() {
-    return timestampMs >= 0 && timestampMs == brokerAfterMs;
-  }
-
   /** The time for statistics; -1 if there is none. */
   long estimatedMs() {
     return isPlausible() ? timestampMs : brokerAfterMs;

@@ -18,17 +18,10 @@ public final class YoungTransactions {
    * @param newestMs the latest time in the internal topics; -1 without the metadata log
    */
   static boolean include(OpenData data, ReplicaAge age, long startMs, long newestMs) {
-    return (age.inSyncMs() >= 0 || newestMs >= 0)
-        && mayInclude(data, startMs, copiedMs(age, newestMs));
-  }
-
-  /** The earliest time at which the replica can have been copied. */
-  static long copiedMs(ReplicaAge age, long newestMs) {
-    return age.inSyncMs() < 0 ? Math.max(age.lastWriteMs(), newestMs) : age.asOfMs();
-  }
-
-  /** Whether the transaction is young if the replica was copied at that time. */
-  static boolean mayInclude(OpenData data, long startMs, long copiedMs) {
+    if (age.inSyncMs() < 0 && newestMs < 0) {
+      return false;
+    }
+    long copiedMs = age.inSyncMs() < 0 ? Math.max(age.lastWriteMs(), newestMs) : age.asOfMs();
     WriteTime first = data.first();
     long beganMs =
         startMs >= 0

@@ -644,93 +644,32 @@ class TransactionSurveyTest {
   }
 
   @Test
-  void aBlockedCoordinatorMakesEventTimestampsAfterAnAbortCount() throws IOException {
-    for (int isrSize : List.of(0, 1, 3)) {
-      WrittenBroker broker =
-          abortedWithoutEntries(0)
-              .data(0, LONG_AGO)
-              .goesOn(14)
-              .data(0, LONG_AGO)
-              .isr("__transaction_state", new Isr(isrSize, 2))
-              .metadataEnds(15)
-              .running();
-      Outlook outlook = survey(broker).blocked().get(0).worst();
-      assertEquals(isrSize < 2, outlook.mayBeJoined(), "ISR of " + isrSize);
-      assertEquals(isrSize >= 2, outlook.isYoung(), "ISR of " + isrSize);
-    }
-  }
-
-  @Test
-  void aLateBatchIsDoubtedWithAnyTimestampUnlessItsTransactionHasOnlyJustBegun()
-      throws IOException {
-    for (int seed = 0; seed < 60; seed++) {
+  void aTransactionAfterAnAbortIsNotDoubtedWithoutASign() throws IOException {
+    for (int seed = 0; seed < 40; seed++) {
       Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-      double start = random.nextBoolean() ? 12.3 : 17;
-      double timestamp = List.of(LONG_AGO, 5.0, 11.0, 11.8, HOUR).get(random.nextInt(5));
       boolean hasEntries = random.nextBoolean();
-      boolean hasAppendTime = random.nextInt(5) == 0;
+      WrittenBroker broker =
+          hasEntries ? ended(false).entry(ONGOING, 0, 12.3) : abortedWithoutEntries(0);
+      if (random.nextInt(5) == 0) {
+        broker.logAppendTime().data(0, 12.31);
+      } else {
+        broker.data(0, List.of(LONG_AGO, 5.0, 11.0, 11.98, HOUR).get(random.nextInt(5)));
+      }
       int isrSize = List.of(0, 1, 3, 3).get(random.nextInt(4));
-      double copied = isrSize < 2 && random.nextBoolean() ? 20 : 60;
-      WrittenBroker late = hasEntries ? ended(false) : abortedWithoutEntries(0);
-      WrittenBroker healthy = hasEntries ? ended(false) : abortedWithoutEntries(0);
-      if (hasAppendTime) {
-        late.logAppendTime();
-      }
-      if (hasAppendTime && hasEntries) {
-        healthy.logAppendTime();
-      }
-      late.data(0, hasAppendTime ? 12.25 : timestamp);
-      healthy.data(0, start + (hasAppendTime ? 0.01 : -0.05));
-      for (WrittenBroker broker : List.of(late, healthy)) {
-        if (hasEntries) {
-          broker.entry(ONGOING, 0, start);
-        }
-        if (random.nextBoolean()) {
-          broker.data(0, start + 0.1);
-        }
-        broker
-            .isr("foo", new Isr(3, 2))
-            .isr("__transaction_state", new Isr(isrSize, 2))
-            .metadataEnds(copied)
-            .running();
-        boolean isLate = broker.equals(late);
-        String name = "seed " + seed + (isLate ? ", late" : ", healthy");
-        Outlook outlook = survey(broker).blocked().get(0).worst();
-        assertEquals(isLate, outlook.isJoined() || outlook.mayBeJoined(), name);
-        ComparisonReport comparison = compare(broker);
-        assertEquals(
-            isLate ? Verdict.UNDETERMINED : Verdict.CONSISTENT, comparison.verdict(), name);
-        assertEquals(
-            isLate || isrSize < (hasEntries ? 2 : 1),
-            steps(Comparison.resultOf(comparison).plan()).contains(Note.SAVE_OPEN_RECORDS),
-            name);
-        if (hasEntries && isrSize == 3) {
-          assertEquals(isLate, !timeoutsIn(check(broker)).isEmpty(), name);
-        }
+      broker
+          .goesOn(55)
+          .isr("foo", new Isr(3, 2))
+          .isr("__transaction_state", new Isr(isrSize, 2))
+          .metadataEnds(60)
+          .running();
+      String name = "seed " + seed;
+      Outlook outlook = survey(broker).blocked().get(0).worst();
+      assertFalse(outlook.isJoined() || outlook.mayBeJoined(), name);
+      assertEquals(Verdict.CONSISTENT, compare(broker).verdict(), name);
+      if (isrSize == 3) {
+        assertEquals(List.of(), timeoutsIn(check(broker)), name);
       }
     }
-  }
-
-  @Test
-  void aBatchFromJustBeforeTheAbortIsNotDoubtedBecauseOfASlowCopy() throws IOException {
-    WrittenBroker broker =
-        abortedWithoutEntries(0).data(0, 11.98).isr("foo", new Isr(3, 2)).metadataEnds(200);
-    assertEquals(Verdict.CONSISTENT, compare(broker).verdict());
-    assertEquals(Verdict.UNDETERMINED, compare(broker.goesOn(60)).verdict());
-  }
-
-  @Test
-  void aLeadersClockThatIsAheadDoesNotRuleOutALateBatch() throws IOException {
-    WrittenBroker broker =
-        begun(0)
-            .decided(false, 0, 12)
-            .marker(PRODUCER, 0, 15, false)
-            .data(0, 14.96)
-            .entry(ONGOING, 0, 12.3)
-            .coordinatorGoesOn(66)
-            .goesOn(16)
-            .goesOn(60);
-    assertEquals(Reason.BEGAN_EARLIER, survey(broker).blocked().get(0).worst().reason());
   }
 
   @Test
@@ -742,7 +681,8 @@ class TransactionSurveyTest {
             .marker(PRODUCER, 0, 15.1, true)
             .data(0, 22)
             .marker(PRODUCER, 0, 25.1, false)
-            .data(0, LONG_AGO);
+            .data(0, LONG_AGO)
+            .goesOn(26);
     WrittenBroker broker =
         new WrittenBroker()
             .beside(other)
