@@ -218,6 +218,20 @@ public record OpenData(
         && !Boolean.TRUE.equals(markerBefore.isCommit());
   }
 
+  /** Below any producer epoch if the log has no such marker. */
+  int epochOfMarkerBefore() {
+    return markerBefore == null ? Integer.MIN_VALUE : markerBefore.epoch();
+  }
+
+  boolean hasSeenLeaderChange() {
+    return has(Sign.MARKER_MAY_BE_LOST) || hasSeveralLeaders();
+  }
+
+  /** Without a gap or a new leader after the data, the marker was beyond the present log end. */
+  boolean mayFetchMarkerAgain() {
+    return has(Sign.END_MAY_BE_LOST) && !has(Sign.COMPACTED_AFTER) && !has(Sign.MARKER_MAY_BE_LOST);
+  }
+
   public boolean has(Sign sign) {
     return signs.contains(sign);
   }

@@ -67,7 +67,7 @@ public record Outlook(
     HELPS
   }
 
-  /** The rows of the table in docs/reference/transactions.md. */
+  /** The answers of the tables in docs/reference/transactions.md. */
   public enum Reason {
     LATE_DATA(Waiting.DOES_NOT_HELP),
     MARKER_LOST_ON_ALL_REPLICAS(Waiting.DOES_NOT_HELP),
@@ -105,6 +105,11 @@ public record Outlook(
 
     public Waiting waiting() {
       return waiting;
+    }
+
+    /** No coordinator has a marker left to write, and the replica is recent enough to show that. */
+    boolean isOver() {
+      return List.of(FINISHED, LATE_DATA, NOT_RUNNING, FORGOTTEN, MAY_BE_COMMITTED).contains(this);
     }
   }
 

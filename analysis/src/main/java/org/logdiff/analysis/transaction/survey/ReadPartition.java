@@ -156,9 +156,9 @@ record ReadPartition(
   }
 
   /**
-   * Row q. That the coordinator no longer runs a transaction says nothing about a replica that is
-   * far behind. Empty if the replica is only behind another one that has the marker. A replica
-   * whose log starts above the data may have forgotten the transaction, and shows nothing.
+   * That the coordinator no longer runs a transaction says nothing about a replica that is far
+   * behind. Empty if the replica is only behind another one that has the marker. A replica whose
+   * log starts above the data may have forgotten the transaction, and shows nothing.
    */
   private Optional<Outlook> withOtherReplicas(ReadReplica replica, Outlook outlook) {
     OpenData data = outlook.data();

@@ -180,7 +180,7 @@ class TransactionSurveyTest {
     return begun(0).decided(isCommit, 0, 12).marker(PRODUCER, 0, 12.1, isCommit);
   }
 
-  /** Row w. The older protocol commits without raising the epoch. */
+  /** The older protocol commits without raising the epoch. */
   @Test
   void onlyAnEpochThatCannotBeRaisedAllowsTheAbortOfAnOngoingTransaction() throws IOException {
     for (int protocol : List.of(0, 2)) {
@@ -197,7 +197,7 @@ class TransactionSurveyTest {
     }
   }
 
-  /** Row t needs every piece of its proof. */
+  /** NO_COORDINATOR needs every piece of its proof. */
   @Test
   void noCoordinatorFindsAnEntryAfterPartitionsWereAddedAndTheBrokersRestarted()
       throws IOException {
@@ -995,7 +995,7 @@ class TransactionSurveyTest {
         begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().goesOn(HOUR));
   }
 
-  /** Rows x and y: waiting helps only if both partitions accept writes with acks=all. */
+  /** Waiting helps only if both partitions accept writes with acks=all. */
   @Test
   void noTransactionEndsBelowMinIsr() throws IOException {
     Isr whole = new Isr(3, 2);
