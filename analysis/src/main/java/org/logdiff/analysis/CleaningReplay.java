@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.CleanedOutput;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.CleanerProfile;
@@ -76,6 +78,7 @@ public final class CleaningReplay {
   private Optional<CleaningReport.CleanedReplica> found = Optional.empty();
   private List<ConfigValue> values = List.of();
   private List<CleaningReport.Reason> obstacles = List.of();
+  private OptionalLong expiredBelow = OptionalLong.empty();
   private CleanerProfile profile;
   private boolean isProfileKnown;
   private CleaningPasses passes;
@@ -206,8 +209,12 @@ public final class CleaningReplay {
     if (passes.last().obstacle().isPresent()) {
       cleaner.locateDamage();
     }
-    return cleaner.all(Optional.of(passes.last())).stream()
-        .filter(each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind()))
+    expiredBelow = cleaner.expiredBelow();
+    return Stream.concat(
+            cleaner.all(Optional.of(passes.last())).stream()
+                .filter(
+                    each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind())),
+            cleaner.retention().stream())
         .map(
             each ->
                 new CleaningReport.Reason(
@@ -281,7 +288,8 @@ public final class CleaningReplay {
         passes.explanation(),
         unread.addedTo(failures, notes),
         notes,
-        obstacles);
+        obstacles,
+        expiredBelow);
   }
 
   /** A running broker can delete a segment between the listing and the reading of its indexes. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -87,6 +88,53 @@ class CleanerAgreementTest {
     }
     assertFalse(usage().toString().contains("limit-compaction-lag"));
     says(run("key", "gone", broker(1)), "max.compaction.lag.ms");
+  }
+
+  @Test
+  void allSeeAStallThatOnlyTheActiveSegmentOfARunningBrokerShows() throws IOException {
+    for (int day : List.of(0, 4)) {
+      write(1, "foo-0", day);
+      write(2, "foo-0", day);
+      Files.write(file(2, "foo-0", 0, "log"), batch(1, 0, "key-1", "v"));
+      Files.writeString(broker(2).resolve("cleaner-offset-checkpoint"), "0\n1\nfoo 0 4\n");
+      Map.of(
+              run(broker(1), broker(2)),
+              "stalled-cleaner",
+              run("risk", broker(1), broker(2), "--json=-"),
+              "stalled-cleaner",
+              usage().toString(),
+              "stalled-cleaner",
+              run("key", "gone", broker(1)),
+              "has been due since",
+              run("clean", broker(1), "-p", "foo-0"),
+              "has stalled",
+              run("clean", broker(1), broker(2), "-p", "foo-0", "--key=gone"),
+              "Stays until")
+          .forEach((said, stall) -> assertEquals(day > 0, said.contains(stall), said));
+    }
+  }
+
+  @Test
+  void allSayWhatRetentionDeletes() throws IOException {
+    write(1, "foo-0", 9);
+    write(2, "foo-0", 9);
+    settings.clear();
+    settings.addAll(
+        List.of(
+            "cleanup.policy=compact,delete",
+            "retention.ms=" + 5 * DAY_MS,
+            "min.cleanable.dirty.ratio=1"));
+    String deletes = "Retention deletes the records below offset 4";
+    says(run("clean", broker(1), "-p", "foo-0"), deletes);
+    says(run("clean", broker(1), "-p", "foo-0", "--explain=1"), "Its segment has expired");
+    says(
+        run("clean", broker(1), "-p", "foo-0", "--suppose-pass", "--records"),
+        "but retention deletes it");
+    says(run("clean", broker(1), broker(2), "-p", "foo-0", "--explain=1"), "deleted by retention");
+    says(run("key", "gone", broker(1)), deletes);
+    says(run("key", "key-1", broker(1)), deletes);
+    says(run("usage", broker(1)), "2 segments lie beyond retention.ms");
+    assertFalse(run("key", "key-4", broker(1)).contains(deletes));
   }
 
   /** Three segments of a running broker. The key "gone" has a value at 0 and a tombstone at 3. */

@@ -92,8 +92,15 @@ record DamagedOffsets(long firstOffset, OptionalLong nextOffset, OptionalLong se
 
   /** The end of an effect. */
   String wayOn() {
-    return seekOffset.isPresent()
-        ? "; consumers can go on at offset " + seekOffset.getAsLong()
-        : "";
+    if (seekOffset.isEmpty()) {
+      return "";
+    }
+    long seek = seekOffset.getAsLong();
+    long intact = nextOffset.orElse(seek);
+    return "; consumers can go on at offset "
+        + seek
+        + (intact < seek
+            ? ", and logdiff export reads the intact records that they skip, from offset " + intact
+            : "");
   }
 }

@@ -19,6 +19,8 @@ import org.logdiff.analysis.report.NotExamined;
  * @param notListed records' decisions beyond the limit
  * @param explanation of the offset that was asked for
  * @param obstacles what keeps the first pass from bytes, or keeps it from being made
+ * @param expiredBelowOffset retention deletes the records below it, also those that a pass keeps;
+ *     empty if none has expired, or the topic is not compacted
  * @param failures what was asked for and could not be done
  */
 public record CleaningReport(
@@ -34,7 +36,41 @@ public record CleaningReport(
     Optional<Explanation> explanation,
     List<String> failures,
     List<NotExamined> notExamined,
-    List<Reason> obstacles) {
+    List<Reason> obstacles,
+    OptionalLong expiredBelowOffset) {
+
+  /** One in which no record has expired. */
+  public CleaningReport(
+      Optional<String> partition,
+      Optional<CleanedReplica> replica,
+      long atMs,
+      CleanerProfile profile,
+      boolean isProfileKnown,
+      List<ConfigValue> config,
+      List<PassResult> passes,
+      List<ListedBatch> listed,
+      long notListed,
+      Optional<Explanation> explanation,
+      List<String> failures,
+      List<NotExamined> notExamined,
+      List<Reason> obstacles) {
+    this(
+        partition,
+        replica,
+        atMs,
+        profile,
+        isProfileKnown,
+        config,
+        passes,
+        listed,
+        notListed,
+        explanation,
+        failures,
+        notExamined,
+        obstacles,
+        OptionalLong.empty());
+  }
+
   /** One without obstacles. */
   public CleaningReport(
       Optional<String> partition,
@@ -128,6 +164,12 @@ public record CleaningReport(
           activeProducers,
           OptionalLong.empty());
     }
+  }
+
+  /** Whether retention deletes an offset of the log, whatever a pass decides. */
+  public boolean hasExpired(long offset) {
+    return offset < expiredBelowOffset.orElse(Long.MIN_VALUE)
+        && offset >= replica.orElseThrow().logStartOffset();
   }
 
   /** Whether anything that was asked for is missing. */

@@ -17,7 +17,8 @@ import org.logdiff.format.index.OffsetIndexLookup;
  * @param index where to begin to read; empty if there is none
  * @param offsetIndexBytes entries of the {@code .index} in use, in bytes
  * @param timeIndexBytes entries of the {@code .timeindex} in use, in bytes
- * @param largestTimestampMs by the {@code .timeindex}; -1 if it is empty
+ * @param largestTimestampMs by the {@code .timeindex}, and in the active segment by its last
+ *     batches too; -1 for none
  * @param lastModifiedMs of the {@code .log}
  * @param abortedTransactions its {@code .txnindex}
  */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.replica.ActiveSegmentTime;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SegmentsAtStart;
@@ -62,7 +63,8 @@ public final class LogStateReader {
             Shown.path(segment.log().path())
                 + ": disappeared while it was being read; the broker is running");
       }
-      segments.add(segment(replica.view(), segment, of));
+      segments.add(
+          segment(replica.view(), segment, of, segments.size() + 1 == replica.segments().size()));
     }
     ProducerStates producers = ProducerStates.of(replica, config.producerIdExpirationMs(), nowMs);
     return new LogState(
@@ -117,8 +119,8 @@ public final class LogStateReader {
         true);
   }
 
-  private static LogSegment segment(EvidenceView view, Segment segment, SegmentFiles files)
-      throws IOException {
+  private static LogSegment segment(
+      EvidenceView view, Segment segment, SegmentFiles files, boolean isActive) throws IOException {
     Optional<LogFile> timeIndex = files.timeIndex();
     Optional<TimeIndexEntry> lastTime =
         timeIndex.isEmpty() ? Optional.empty() : TimeIndex.lastEntry(view, timeIndex.get().path());
@@ -138,7 +140,9 @@ public final class LogStateReader {
         timeIndex.map(LogFile::sizeBytes).orElse(0L)
             / TimeIndex.ENTRY_SIZE_BYTES
             * TimeIndex.ENTRY_SIZE_BYTES,
-        lastTime.map(TimeIndexEntry::timestamp).orElse(-1L),
+        isActive
+            ? ActiveSegmentTime.largestMs(view, segment, timeIndex.map(LogFile::path))
+            : lastTime.map(TimeIndexEntry::timestamp).orElse(-1L),
         files.log().entry().lastModifiedMs(),
         aborted);
   }
@@ -175,7 +179,8 @@ public final class LogStateReader {
           segment(
               view,
               new Segment(view, group.baseOffset(), log, Optional.of(index), SegmentExtent.UNKNOWN),
-              of));
+              of,
+              false));
     }
     Set<Long> replaced = new HashSet<>();
     pass.groups().forEach(g -> g.segments().forEach(s -> replaced.add(s.baseOffset())));

@@ -33,7 +33,8 @@ public record TopicFacts(
    *     delete.retention.ms; -1 if there is none
    * @param newestWithSchema the last key with a schema id in its prefix
    * @param obstacles by a tombstone's offset and by replica, what keeps the cleaner from it. A
-   *     replica has no entry if its files do not show that, and an empty one if a pass is due.
+   *     replica has no entry if its files do not show that, and an empty one if a pass is due. By
+   *     the offset of a served value, the retention that deletes it now.
    */
   public record Searched(
       TopicPartition partition,

@@ -256,13 +256,12 @@ final class TopicSearch {
       throws IOException {
     Replica replica = scan.replica;
     ReplicaConfig config = configuration.last(replica.nodeId());
-    List<Long> offsets =
+    List<KeyTrace> traces =
         scan.traces.values().stream()
-            .filter(trace -> trace.tombstone != null && trace.served() == null)
-            .map(trace -> trace.tombstone.offset())
+            .filter(trace -> trace.value != null && (trace.served() == null || config.isDeleted()))
             .limit(MOST_EXPLAINED)
             .toList();
-    if (offsets.isEmpty() || replica.fetched().isPresent() || !config.isCompacted()) {
+    if (traces.isEmpty() || replica.fetched().isPresent() || !config.isCompacted()) {
       return;
     }
     CleanerObstacles cleaner =
@@ -271,10 +270,16 @@ final class TopicSearch {
     if (!isReadable) {
       cleaner.locateDamage();
     }
-    for (long offset : offsets) {
+    for (KeyTrace trace : traces) {
+      Optional<Obstacle> found = Optional.empty();
+      if (trace.served() == null) {
+        found = cleaner.ofDeletedValue(trace.value.offset(), trace.tombstone.offset(), others);
+      } else if (trace.value.offset() < cleaner.expiredBelow().orElse(0)) {
+        found = cleaner.retention();
+      }
       obstacles
-          .computeIfAbsent(offset, any -> new LinkedHashMap<>())
-          .put(replica.name(), cleaner.before(offset, others));
+          .computeIfAbsent(trace.latest().offset(), any -> new LinkedHashMap<>())
+          .put(replica.name(), found);
     }
   }
 }

@@ -76,7 +76,7 @@ public final class LogEnd {
     return new Last(last, lastMs, isLegacy);
   }
 
-  private static long lastIndexedPosition(ReadOnlyFile log, Optional<OffsetIndexLookup> index)
+  static long lastIndexedPosition(ReadOnlyFile log, Optional<OffsetIndexLookup> index)
       throws IOException {
     if (index.isEmpty() || index.get().entryCount() == 0) {
       return 0;

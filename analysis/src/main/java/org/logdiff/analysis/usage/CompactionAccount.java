@@ -177,7 +177,11 @@ final class CompactionAccount {
     boolean mayHelp = records.map(read -> read.supersededBytes() > 0).orElse(true);
     switch (obstacle.kind()) {
       case OPEN_TRANSACTION -> account.need(Note.LIST_TRANSACTIONS, relief);
-      case STALLED_CLEANER, CLEANER_BEHIND -> account.need(Note.CHECK_CLEANER, relief);
+      case STALLED_CLEANER -> {
+        account.remove(Kind.RETENTION_CHECK); // it waits for the cleaner too
+        account.need(Note.CHECK_CLEANER, relief);
+      }
+      case CLEANER_BEHIND -> account.need(Note.CHECK_CLEANER, relief);
       case CLEANER_DISABLED -> {
         // The cleaner's thread also deletes the expired segments of compacted topics.
         account.remove(Kind.RETENTION_CHECK);

@@ -83,6 +83,14 @@ final class KafkaLog implements AutoCloseable {
     }
   }
 
+  long firstSegmentOffset(TopicPartition partition) throws IOException {
+    return PartitionDirectory.list(scratch.path().resolve(partition.toString()))
+        .orElseThrow()
+        .segments()
+        .get(0)
+        .baseOffset();
+  }
+
   long sizeBytes() throws ReflectiveOperationException {
     return (long) log.getClass().getMethod("sizeBytes").invoke(log);
   }

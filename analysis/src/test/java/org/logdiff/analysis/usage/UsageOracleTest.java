@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -22,7 +23,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.CleaningReplay;
+import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.cleaner.BrokerVersion;
+import org.logdiff.analysis.cleaner.CleanedOutput;
+import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
@@ -58,6 +63,7 @@ class UsageOracleTest {
   private static final int LOGS = Integer.getInteger(PROPERTY, 25);
   private static final long SEED = Long.getLong("logdiff.seed", 0);
   private static final int ENOUGH_TO_MEET_ALL = 1000;
+  private static final String EXPIRED_BY_CLEAN = "clean names expired records";
   private static final long FAR_MS = 4_000_000_000_000L;
   private static final TopicPartition FOO = new TopicPartition("foo", 0);
 
@@ -146,7 +152,9 @@ class UsageOracleTest {
         }
       }
     }
-    assertTrue(met.containsAll(List.of(Kind.RETENTION_CHECK, Kind.NEXT_PASS)), met::toString);
+    assertTrue(
+        met.containsAll(List.of(Kind.RETENTION_CHECK, Kind.NEXT_PASS, EXPIRED_BY_CLEAN)),
+        met::toString);
   }
 
   private void compareAllPartitions(String sample, SplittableRandom random) throws Exception {
@@ -247,6 +255,7 @@ class UsageOracleTest {
       retentionGoesAsSaid(kafka, expiry);
     }
     if (usage.compaction().isPresent()) {
+      cleanNamesWhatRetentionDeletes();
       try (KafkaLog kafka = kafka(Map.of(), copy -> {})) {
         cleanerGoesAsSaid(kafka, usage, comparesSizes);
       }
@@ -262,6 +271,42 @@ class UsageOracleTest {
       }
     }
     return usage;
+  }
+
+  private void cleanNamesWhatRetentionDeletes() throws Exception {
+    CleaningReport report =
+        CleaningReplay.run(
+            new CleaningRequest(
+                List.of(logDir),
+                Optional.of(partition.toString()),
+                atMs,
+                1,
+                Optional.empty(),
+                GivenConfig.of(settings.entrySet().stream().map(Object::toString).toList()),
+                0,
+                OptionalLong.empty(),
+                false),
+            new CleaningReplay.Outputs() {
+              @Override
+              public CleanedOutput of(int pass, boolean isLast) {
+                return CleanedOutput.NOWHERE;
+              }
+
+              @Override
+              public Path directory(int pass) {
+                throw new AssertionError("there is only one pass");
+              }
+            },
+            (step, done, total) -> {});
+    long start = report.replica().orElseThrow().logStartOffset();
+    try (KafkaLog kafka = kafka(Map.of(), copy -> {})) {
+      kafka.retain(atMs, uploadedEndOffset);
+      assertEquals(
+          Math.max(start, kafka.firstSegmentOffset(partition)),
+          report.expiredBelowOffset().orElse(start),
+          where + ": the log start by clean");
+    }
+    report.expiredBelowOffset().ifPresent(any -> met.add(EXPIRED_BY_CLEAN));
   }
 
   private void retentionGoesAsSaid(KafkaLog kafka, Expiry expiry) throws Exception {

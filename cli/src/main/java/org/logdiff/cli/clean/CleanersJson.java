@@ -52,7 +52,8 @@ record CleanersJson(
       long deleteRetentionMs,
       boolean retention,
       List<String> assumedSettings,
-      List<String> missingEvidence) {
+      List<String> missingEvidence,
+      Long stalledSinceMs) {
     static CleanerJson of(Column column) {
       return new CleanerJson(
           column.replica(),
@@ -63,7 +64,8 @@ record CleanersJson(
           column.deleteRetentionMs(),
           column.hasRetention(),
           column.assumedSettings(),
-          column.missingEvidence().stream().map(Names::hyphenated).toList());
+          column.missingEvidence().stream().map(Names::hyphenated).toList(),
+          column.stalledSinceMs());
     }
   }
 
@@ -107,7 +109,8 @@ record CleanersJson(
       Long causeOffset,
       Long markerOffset,
       Long notBeforeMs,
-      boolean waitsForRoll) {
+      boolean waitsForRoll,
+      boolean expired) {
     static CellJson of(Ruling cell) {
       return new CellJson(
           Names.hyphenated(cell.fate()),
@@ -115,7 +118,8 @@ record CleanersJson(
           cell.causeOffset(),
           cell.markerOffset(),
           cell.notBeforeMs(),
-          cell.waitsForRoll());
+          cell.waitsForRoll(),
+          cell.isExpired());
     }
   }
 }

@@ -33,7 +33,7 @@ final class CleaningDecisions {
     for (ListedBatch batch : report.listed()) {
       batch(batch.decision());
       for (ListedBatch.ListedRecord record : batch.records()) {
-        record(record);
+        record(record, report.hasExpired(record.offset()));
       }
     }
     if (report.notListed() > 0) {
@@ -57,7 +57,7 @@ final class CleaningDecisions {
                 : "; kept because " + decision.keptFor().words()));
   }
 
-  private void record(ListedBatch.ListedRecord record) throws IOException {
+  private void record(ListedBatch.ListedRecord record, boolean hasExpired) throws IOException {
     page.item(
         2 * INDENT,
         record.offset() + " ",
@@ -66,6 +66,7 @@ final class CleaningDecisions {
             + record.row().words()
             + (record.latestOffset() > record.offset()
                 ? " (offset " + record.latestOffset() + ")"
-                : ""));
+                : "")
+            + (hasExpired && record.row().keeps() ? ", but retention deletes it" : ""));
   }
 }

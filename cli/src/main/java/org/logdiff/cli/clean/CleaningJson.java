@@ -39,7 +39,8 @@ public record CleaningJson(
     List<String> failures,
     List<NotExaminedJson> notExamined,
     List<ObstacleJson> obstacles,
-    boolean profileKnown) {
+    boolean profileKnown,
+    Long expiredBelowOffset) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-clean/1";
 
@@ -61,7 +62,8 @@ public record CleaningJson(
         report.obstacles().stream()
             .map(each -> new ObstacleJson(each.id(), each.bytes(), each.why(), each.outlook()))
             .toList(),
-        report.isProfileKnown());
+        report.isProfileKnown(),
+        report.expiredBelowOffset().isPresent() ? report.expiredBelowOffset().getAsLong() : null);
   }
 
   record ObstacleJson(String id, long bytes, String why, String outlook) {}

@@ -128,10 +128,23 @@ public final class CleaningRenderer {
     if (has(report, Obstacle.Kind.CLEANER_DISABLED)) {
       return "the cleaner is switched off; the pass below is the one that it would make";
     }
+    if (has(report, Obstacle.Kind.STALLED_CLEANER)) {
+      return "the cleaner has stalled; the pass below is the one that it would make";
+    }
+    if (report.expiredBelowOffset().isPresent()) {
+      return "retention would delete " + expired(report) + ", whatever compaction keeps";
+    }
     return first.isPass()
         ? "the next cleaner pass would remove "
             + Phrases.count(sum(first, SegmentTotals::removedRecords), "record", "records")
         : isBlocked(report) ? "compaction is blocked" : "the cleaner would not compact it now";
+  }
+
+  private static String expired(CleaningReport report) {
+    long below = report.expiredBelowOffset().orElseThrow();
+    return below == report.replica().orElseThrow().logEndOffset()
+        ? "all records"
+        : "the records below offset " + below;
   }
 
   private static boolean isBlocked(CleaningReport report) {
@@ -225,12 +238,15 @@ public final class CleaningRenderer {
     page.paragraph(
         INDENT,
         "The pass removes %s and keeps %d: %d bytes become %d. The cleaner checkpoint moves to offset %d."
-            .formatted(
-                Phrases.count(sum(pass, SegmentTotals::removedRecords), "record", "records"),
-                sum(pass, SegmentTotals::keptRecords),
-                sum(pass, SegmentTotals::sizeBytes),
-                pass.groups().stream().mapToLong(group -> group.after().sizeBytes()).sum(),
-                pass.cleanedTo()));
+                .formatted(
+                    Phrases.count(sum(pass, SegmentTotals::removedRecords), "record", "records"),
+                    sum(pass, SegmentTotals::keptRecords),
+                    sum(pass, SegmentTotals::sizeBytes),
+                    pass.groups().stream().mapToLong(group -> group.after().sizeBytes()).sum(),
+                    pass.cleanedTo())
+            + (report.expiredBelowOffset().isPresent()
+                ? " These numbers leave out that retention deletes " + expired(report) + "."
+                : ""));
     if (pass.isMapFull() || detail == Detail.VERBOSE) {
       page.paragraph(
           INDENT,

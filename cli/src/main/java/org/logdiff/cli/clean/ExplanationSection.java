@@ -57,6 +57,9 @@ public final class ExplanationSection {
       }
       case RECORD -> record(report, explanation);
     }
+    if (report.hasExpired(explanation.offset())) {
+      say("Its segment has expired, so retention deletes it, whatever compaction decides.");
+    }
   }
 
   private void say(String text) throws IOException {

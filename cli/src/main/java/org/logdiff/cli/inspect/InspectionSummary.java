@@ -2,7 +2,9 @@ package org.logdiff.cli.inspect;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.inspect.Item;
@@ -13,6 +15,7 @@ import org.logdiff.analysis.inspect.browse.LogSummaries.Summary;
 import org.logdiff.analysis.inspect.browse.LogTotals;
 import org.logdiff.analysis.inspect.browse.LogTotals.Count;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -98,6 +101,7 @@ public final class InspectionSummary implements ItemRenderer {
             + ", including "
             + Figures.count(totals.tombstones(), "tombstone", "tombstones")
             + some(totals, Count.OTHER_CONTROL_RECORDS, "control record", "control records"));
+    unserved(summary);
     fact(
         "batches",
         Figures.count(totals.batchBytes().getCount(), "batch", "batches")
@@ -137,6 +141,34 @@ public final class InspectionSummary implements ItemRenderer {
       fact(
           "unreadable",
           Figures.bytes(totals.of(Count.UNREADABLE_BYTES)) + "; --kind damaged shows where");
+    }
+  }
+
+  private void unserved(Summary summary) throws IOException {
+    Map<Count, String> kinds = new EnumMap<>(Count.class);
+    kinds.put(
+        Count.RECORDS_BELOW_LOG_START,
+        "below the log start offset"
+            + (summary.logStartOffset().isPresent()
+                ? " (" + summary.logStartOffset().getAsLong() + ")"
+                : ""));
+    kinds.put(Count.ABORTED_RECORDS, "aborted");
+    kinds.put(Count.UNDECIDED_RECORDS, "in a transaction with no known marker");
+    LogTotals totals = summary.totals();
+    kinds.keySet().removeIf(kind -> totals.of(kind) == 0);
+    if (!kinds.isEmpty()) {
+      long rest = totals.records() - kinds.keySet().stream().mapToLong(totals::of).sum();
+      fact(
+          "of these",
+          Words.and(
+                  kinds.entrySet().stream()
+                      .map(
+                          kind ->
+                              Figures.count(totals.of(kind.getKey()), "is ", "are ")
+                                  + kind.getValue())
+                      .toList())
+              + ", which leaves "
+              + Figures.count(rest, "record", "records"));
     }
   }
 

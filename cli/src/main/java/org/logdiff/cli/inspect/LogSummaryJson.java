@@ -31,7 +31,11 @@ record LogSummaryJson(
     long keyBytes,
     long valueBytes,
     long largestValueBytes,
-    long unreadableBytes) {
+    long unreadableBytes,
+    long abortedRecords,
+    long undecidedRecords,
+    long recordsBelowLogStart,
+    Long logStartOffset) {
   static LogSummaryJson of(LogSummaries.Summary summary) {
     LogTotals totals = summary.totals();
     return new LogSummaryJson(
@@ -57,7 +61,11 @@ record LogSummaryJson(
         totals.keyBytes(),
         totals.valueBytes().getSum(),
         Math.max(0, totals.valueBytes().getMax()),
-        totals.of(LogTotals.Count.UNREADABLE_BYTES));
+        totals.of(LogTotals.Count.UNREADABLE_BYTES),
+        totals.of(LogTotals.Count.ABORTED_RECORDS),
+        totals.of(LogTotals.Count.UNDECIDED_RECORDS),
+        totals.of(LogTotals.Count.RECORDS_BELOW_LOG_START),
+        summary.logStartOffset().isPresent() ? summary.logStartOffset().getAsLong() : null);
   }
 
   private static List<Long> range(LongSummaryStatistics values) {

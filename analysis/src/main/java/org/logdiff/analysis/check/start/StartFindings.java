@@ -150,14 +150,23 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     other ->
                         isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
                             ? other
-                                .withEffects(
-                                    List.of(new Effect(broker, null, finding.summary(), null)))
+                                .withEffects(withStart(other, finding))
                                 .withDetail(other.detail().with(hazard))
                             : other);
                 all.add(finding);
               });
     }
     return all;
+  }
+
+  /** Until the next start, consumers meet a damaged batch, and need the offset beyond it. */
+  private List<Effect> withStart(Finding ofFile, Finding ofStart) {
+    List<Effect> effects = new ArrayList<>();
+    effects.add(new Effect(broker, null, ofStart.summary(), null));
+    if (ofFile.kind() == FindingKind.DAMAGED_BATCH) {
+      effects.addAll(ofFile.effects());
+    }
+    return effects;
   }
 
   private static boolean isListedIn(Hazard hazard, Finding leftover) {

@@ -10,4 +10,9 @@ public record Forecast(RecordType type, Long transactionalProducerId, Ruling rul
   public boolean isPresent() {
     return type != RecordType.UNKNOWN;
   }
+
+  /** The same in a segment that retention deletes. */
+  public Forecast expired() {
+    return isPresent() ? new Forecast(type, transactionalProducerId, ruling.expired()) : this;
+  }
 }

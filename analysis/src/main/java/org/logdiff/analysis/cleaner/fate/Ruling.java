@@ -9,9 +9,25 @@ package org.logdiff.analysis.cleaner.fate;
  *     none
  * @param notBeforeMs no earlier pass removes the record; null if no time is fixed
  * @param waitsForRoll whether the active segment must roll before the record is removed
+ * @param isExpired whether retention deletes the record, whatever its fate in a pass is
  */
 public record Ruling(
-    Fate fate, Long causeOffset, Long markerOffset, Long notBeforeMs, boolean waitsForRoll) {
+    Fate fate,
+    Long causeOffset,
+    Long markerOffset,
+    Long notBeforeMs,
+    boolean waitsForRoll,
+    boolean isExpired) {
+
+  public Ruling(
+      Fate fate, Long causeOffset, Long markerOffset, Long notBeforeMs, boolean waitsForRoll) {
+    this(fate, causeOffset, markerOffset, notBeforeMs, waitsForRoll, false);
+  }
+
+  Ruling expired() {
+    return new Ruling(fate, causeOffset, markerOffset, notBeforeMs, waitsForRoll, true);
+  }
+
   public static Ruling of(Fate fate) {
     return new Ruling(fate, null, null, null, false);
   }

@@ -27,7 +27,8 @@ import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * What keeps the cleaner from a replica's bytes, by the range that the replay gives its next pass.
+ * What a replica's cleaner does next, and what keeps it from bytes. {@code clean}, {@code usage}
+ * and {@code key} all ask this class.
  */
 public final class CleanerObstacles {
   /** A cleaner that has nothing else to do begins a pass after one pause at the latest. */
@@ -40,6 +41,7 @@ public final class CleanerObstacles {
   private final ReplicaConfig config;
   private final CleanerReplay replay;
   private final CleaningRange range;
+  private final CompactedRetention retention;
   private final long atMs;
   private Optional<Obstacle> damage = Optional.empty();
 
@@ -56,6 +58,7 @@ public final class CleanerObstacles {
     this.atMs = atMs;
     replay = new CleanerReplay(CleanerConfig.of(config), CleanerProfile.V4_4, bytes -> {});
     range = replay.range(log, atMs);
+    retention = new CompactedRetention(log, config, atMs);
   }
 
   /**
@@ -158,6 +161,43 @@ public final class CleanerObstacles {
     return low < later.size() ? OptionalLong.of(later.get(low)) : OptionalLong.empty();
   }
 
+  /**
+   * The pass that is due, if the log shows that the cleaner has failed to make it.
+   *
+   * @throws IOException if the medium fails
+   */
+  public Optional<DuePass> missedPass() throws IOException {
+    return range.choice().isPass()
+        ? DuePass.missed(replica, 0, config, new Times())
+        : Optional.empty();
+  }
+
+  /**
+   * The offset below which retention deletes a compacted log now; empty if nothing has expired.
+   *
+   * @throws IOException if the medium fails
+   */
+  public OptionalLong expiredBelow() throws IOException {
+    return retention.expiredBelow();
+  }
+
+  /**
+   * What retention deletes next of a compacted log. The cleaner's thread does that after each pass
+   * or pause, and skips uncleanable partitions. Source: {@code LogCleanerManager.deletableLogs},
+   * Kafka 4.4.0.
+   *
+   * @throws IOException if the medium fails
+   */
+  public Optional<Obstacle> retention() throws IOException {
+    if (CleanerSettings.switchedOffBy(config).isPresent() || missedPass().isPresent()) {
+      return retention.next("That happens once the cleaner works on this partition again.");
+    }
+    return retention.next(
+        range.choice().isPass() && expiredBelow().orElse(0) < log.logEndOffset()
+            ? "That is due now. A pass that comes first can move that offset, because it shrinks and merges segments."
+            : "That is due now.");
+  }
+
   private Optional<Obstacle> heldByTransaction() {
     long stable = log.lastStableOffset();
     long bytes = closedBytesFrom(Math.max(stable, range.firstDirtyOffset()));
@@ -184,12 +224,24 @@ public final class CleanerObstacles {
   }
 
   /**
-   * Why the record at an offset has not yet removed the older records of its key. Empty if the
-   * topic is not compacted, or if nothing stands in the way of the pass that will do so.
+   * Why a value is still there, or is about to go. Empty if the topic is not compacted, or if
+   * nothing stands in the way of the pass that will remove it.
    *
    * @throws IOException if the medium fails
    */
-  public Optional<Obstacle> before(long offset, List<OtherReplica> others) throws IOException {
+  public Optional<Obstacle> ofDeletedValue(
+      long valueOffset, long tombstoneOffset, List<OtherReplica> others) throws IOException {
+    Optional<Obstacle> first = before(tombstoneOffset, others);
+    boolean isCleanerAtFault =
+        first
+            .map(Obstacle::kind)
+            .filter(kind -> !kind.isOrdinary() && kind != Kind.OPEN_TRANSACTION)
+            .isPresent();
+    return !isCleanerAtFault && valueOffset < expiredBelow().orElse(0) ? retention() : first;
+  }
+
+  /** Why the record at an offset has not yet removed the older records of its key. */
+  private Optional<Obstacle> before(long offset, List<OtherReplica> others) throws IOException {
     List<Obstacle> found = all(Optional.empty(), others);
     boolean isBeyondPass = offset >= range.firstUncleanableOffset();
     Optional<Obstacle> first =
@@ -284,7 +336,7 @@ public final class CleanerObstacles {
                   + ".",
               "Nothing is compacted after such a failure."));
     }
-    Optional<DuePass> due = DuePass.missed(replica, 0, config, new Times());
+    Optional<DuePass> due = missedPass();
     if (due.isEmpty()) {
       return Optional.empty();
     }
@@ -414,7 +466,7 @@ public final class CleanerObstacles {
         .sum();
   }
 
-  private static long ageMs(LogSegment segment) {
+  static long ageMs(LogSegment segment) {
     return segment.largestTimestampMs() >= 0
         ? segment.largestTimestampMs()
         : segment.lastModifiedMs();

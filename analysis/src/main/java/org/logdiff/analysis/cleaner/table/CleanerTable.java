@@ -24,6 +24,7 @@ public record CleanerTable(
   /**
    * The cleaner of one replica.
    *
+   * @param stalledSinceMs since when a pass has been due; null unless the cleaner has stalled
    * @param hasRetention whether {@code cleanup.policy} has {@code delete}
    * @param assumedSettings the names of the settings that the forecasts use and no evidence
    *     confirms
@@ -32,6 +33,7 @@ public record CleanerTable(
   public record Column(
       String replica,
       NextPass nextPass,
+      Long stalledSinceMs,
       long logStartOffset,
       long logEndOffset,
       long lastStableOffset,
@@ -43,6 +45,7 @@ public record CleanerTable(
   /** Whether a pass is due, or what it waits for. */
   public enum NextPass {
     DUE,
+    STALLED,
     SUPPOSED,
     AFTER_ROLL,
     AFTER_DIRTY_RATIO,

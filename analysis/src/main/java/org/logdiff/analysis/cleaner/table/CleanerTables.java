@@ -11,17 +11,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.cleaner.CleanerConfig;
-import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleanerReplay;
 import org.logdiff.analysis.cleaner.CleaningRange;
 import org.logdiff.analysis.cleaner.LogState;
 import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.fate.Forecast;
 import org.logdiff.analysis.cleaner.fate.Forecasts;
+import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.cleaner.obstacle.CleanerSettings;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.NextPass;
@@ -132,9 +133,16 @@ public final class CleanerTables {
         LogState stored = LogStateReader.read(replica, config, request.atMs());
         LogState log = request.supposesPass() ? LogStateReader.supposingPass(stored) : stored;
         Forecasts cleaner = CleanerReplay.forecasts(log, config, request.atMs());
-        NextPass next = nextPass(log, settings, cleaner.isBlocked(), request.atMs());
-        columns.add(column(shown.replicas().get(i).name(), replica, log, settings, next));
-        forecasts.add(cleaner.of(offsets, bytesRead));
+        CleanerObstacles obstacles = new CleanerObstacles(replica, log, settings, request.atMs());
+        NextPass next = nextPass(obstacles, settings, cleaner.isBlocked());
+        Long stalledSinceMs =
+            next == NextPass.STALLED ? obstacles.missedPass().orElseThrow().sinceMs() : null;
+        columns.add(
+            column(shown.replicas().get(i).name(), replica, log, settings, next, stalledSinceMs));
+        long expiredBelow = obstacles.expiredBelow().orElse(0);
+        Map<Long, Forecast> own = new HashMap<>(cleaner.of(offsets, bytesRead));
+        own.replaceAll((offset, forecast) -> offset < expiredBelow ? forecast.expired() : forecast);
+        forecasts.add(own);
       }
     }
     boolean hasMore =
@@ -203,16 +211,26 @@ public final class CleanerTables {
   }
 
   private static Column column(
-      String name, Replica replica, LogState log, ReplicaConfig settings, NextPass next) {
+      String name,
+      Replica replica,
+      LogState log,
+      ReplicaConfig settings,
+      NextPass next,
+      Long stalledSinceMs) {
     return new Column(
         name,
         next,
+        stalledSinceMs,
         log.logStartOffset(),
         log.logEndOffset(),
         log.lastStableOffset(),
         settings.longValue(ConfigKey.DELETE_RETENTION_MS),
         settings.isDeleted(),
-        DECIDING_SETTINGS.stream()
+        Stream.concat(
+                DECIDING_SETTINGS.stream(),
+                settings.isCompacted() && settings.isDeleted()
+                    ? Stream.of(ConfigKey.RETENTION_MS)
+                    : Stream.empty())
             .filter(key -> !settings.value(key).isKnown())
             .map(ConfigKey::kafkaName)
             .toList(),
@@ -220,16 +238,14 @@ public final class CleanerTables {
   }
 
   private static NextPass nextPass(
-      LogState log, ReplicaConfig settings, boolean isBlocked, long atMs) throws IOException {
+      CleanerObstacles obstacles, ReplicaConfig settings, boolean isBlocked) throws IOException {
     if (CleanerSettings.switchedOffBy(settings).isPresent()) {
       return NextPass.CLEANER_DISABLED;
     }
-    // All profiles choose the range alike.
-    CleaningRange range =
-        new CleanerReplay(CleanerConfig.of(settings), CleanerProfile.V4_4, bytes -> {})
-            .range(log, atMs);
+    CleaningRange range = obstacles.range();
     return switch (range.choice()) {
-      case DIRTY_ENOUGH, OVERDUE -> NextPass.DUE;
+      case DIRTY_ENOUGH, OVERDUE ->
+          obstacles.missedPass().isPresent() ? NextPass.STALLED : NextPass.DUE;
       case SUPPOSED -> NextPass.SUPPOSED;
       case NOT_COMPACTED -> NextPass.NOT_COMPACTED;
       case NOTHING_DIRTY, NOT_DIRTY_ENOUGH ->

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.cleaner.obstacle.SegmentTimes;
+import org.logdiff.analysis.replica.ActiveSegmentTime;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.disk.EvidenceView;
@@ -13,9 +15,8 @@ import org.logdiff.format.index.TimeIndexEntry;
 import org.logdiff.format.layout.LogFileName;
 
 /**
- * Times as the {@code .timeindex} files have them in their last entries, without reading the logs.
- * That of a closed segment is its latest; a running broker's active segment may lack its own. An
- * index that cannot be read tells no time.
+ * Times as the {@code .timeindex} files have them in their last entries. The active segment's last
+ * batches count too. An index that cannot be read tells no time.
  */
 final class TimeIndexTimes implements SegmentTimes {
   private final List<Replica> replicas;
@@ -44,23 +45,27 @@ final class TimeIndexTimes implements SegmentTimes {
                           .extent()
                           .lastTimed()
                           .map(TimeIndexEntry::timestamp)
-                          .orElseGet(
-                              () -> lastTimestamp(replica.view(), replica.directory(), segment)))
+                          .orElseGet(() -> lastTimestamp(replica, segment)))
               .toArray();
     }
     return latestMs[r];
   }
 
-  private static long lastTimestamp(EvidenceView view, Path directory, Segment segment) {
+  private static long lastTimestamp(Replica replica, Segment segment) {
+    EvidenceView view = replica.view();
+    Path directory = replica.directory();
     Path log = file(directory, LogFileName.Kind.LOG, segment);
     try {
       // Beside a .log.swap, a time index without its own log is a leftover.
       if (!log.equals(segment.log().path()) && view.describe(log) == null) {
         return NO_TIMESTAMP;
       }
-      return TimeIndex.lastEntry(view, file(directory, LogFileName.Kind.TIME_INDEX, segment))
-          .map(TimeIndexEntry::timestamp)
-          .orElse(NO_TIMESTAMP);
+      Path index = file(directory, LogFileName.Kind.TIME_INDEX, segment);
+      if (replica.segmentOf(segment.baseOffset()) + 1 == replica.segments().size()) {
+        return ActiveSegmentTime.largestMs(
+            view, segment, view.describe(index) == null ? Optional.empty() : Optional.of(index));
+      }
+      return TimeIndex.lastEntry(view, index).map(TimeIndexEntry::timestamp).orElse(NO_TIMESTAMP);
     } catch (IOException e) {
       return NO_TIMESTAMP;
     }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.logdiff.analysis.inspect.FileKind;
@@ -17,6 +18,7 @@ import org.logdiff.analysis.inspect.browse.LogTotals.Count;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.Record;
+import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
 /** Adds up the items of an inspection for each segment, partition and topic. */
@@ -26,9 +28,15 @@ public final class LogSummaries {
    *
    * @param path of the segment, the partition's directory or the log dir
    * @param parts the segments of a partition, or the partitions of a topic
+   * @param logStartOffset as its log dir has stored it; empty for a topic
    */
   public record Summary(
-      Level level, String name, Path path, LogTotals totals, List<Summary> parts) {}
+      Level level,
+      String name,
+      Path path,
+      LogTotals totals,
+      List<Summary> parts,
+      OptionalLong logStartOffset) {}
 
   /** What is summed up. */
   public enum Level {
@@ -44,9 +52,12 @@ public final class LogSummaries {
   private final SortedMap<Path, LogTotals> segments = new TreeMap<>();
   private Item.DirectoryStart directory;
   private LogTotals current;
+  private final StoredLogStarts logStarts;
+  private OptionalLong logStart = OptionalLong.empty();
 
   public LogSummaries(TransactionOutcomes outcomes) {
     this.outcomes = outcomes;
+    logStarts = new StoredLogStarts(outcomes.view());
   }
 
   public void take(Item item) {
@@ -63,12 +74,34 @@ public final class LogSummaries {
   public void take(WholeBatch batch) {
     content(batch.item());
     records.open(batch.bytes(), 0);
+    long all = 0;
+    long below = 0;
     while (records.next()) {
       current.addRecord(records.timestamp(), records.keyLength(), records.valueLength());
+      all++;
+      below += records.offset() < logStart.orElse(0) ? 1 : 0;
     }
+    countUnserved(batch.item().file(), batch.item().position(), batch.item().header(), all, below);
     if (records.trouble() != null) {
       current.add(Count.UNREADABLE_BYTES, batch.bytes().length);
     }
+  }
+
+  private void countUnserved(
+      Path file, long position, RecordBatchHeader batch, long all, long belowStart) {
+    if (belowStart > 0) {
+      current.add(Count.RECORDS_BELOW_LOG_START, belowStart);
+    }
+    outcomes
+        .of(file, position, batch)
+        .filter(outcome -> outcome != TransactionOutcomes.Outcome.COMMITTED)
+        .ifPresent(
+            outcome ->
+                current.add(
+                    outcome == TransactionOutcomes.Outcome.ABORTED
+                        ? Count.ABORTED_RECORDS
+                        : Count.UNDECIDED_RECORDS,
+                    all - belowStart));
   }
 
   private void start(Item.FileStart file) {
@@ -78,6 +111,8 @@ public final class LogSummaries {
     current = null;
     if (file.kind() == FileKind.LOG || file.kind() == FileKind.KRAFT_SNAPSHOT) {
       current = new LogTotals();
+      logStart =
+          file.kind() == FileKind.LOG ? logStarts.ofSegment(file.file()) : OptionalLong.empty();
       current.add(Count.SEGMENTS, 1);
       segments.put(file.file(), current);
     }
@@ -109,6 +144,12 @@ public final class LogSummaries {
   private void record(Item.LogRecord item) {
     Record record = item.record();
     if (item.kind() != RecordKind.MARKER) {
+      countUnserved(
+          item.file(),
+          item.position(),
+          item.batch(),
+          1,
+          record.offset() < logStart.orElse(0) ? 1 : 0);
       current.addRecord(
           record.timestamp(),
           record.key().map(Bytes::length).orElse(-1),
@@ -138,7 +179,12 @@ public final class LogSummaries {
         (file, totals) ->
             parts.add(
                 new Summary(
-                    Level.SEGMENT, file.getFileName().toString(), file, totals, List.of())));
+                    Level.SEGMENT,
+                    file.getFileName().toString(),
+                    file,
+                    totals,
+                    List.of(),
+                    logStart)));
     if (directory == null) {
       found.addAll(parts);
     } else if (!parts.isEmpty()) {
@@ -153,7 +199,13 @@ public final class LogSummaries {
   private static Summary sum(Level level, String name, Path path, List<Summary> parts) {
     LogTotals totals = new LogTotals();
     parts.forEach(part -> totals.add(part.totals()));
-    return new Summary(level, name, path, totals, parts);
+    return new Summary(
+        level,
+        name,
+        path,
+        totals,
+        parts,
+        level == Level.TOPIC ? OptionalLong.empty() : parts.get(0).logStartOffset());
   }
 
   /** In the order in which they came; partitions of one topic in one log dir as that topic. */

@@ -32,6 +32,10 @@ public final class LogTotals {
     ABORTS,
     OTHER_CONTROL_RECORDS,
     OPEN_TRANSACTIONS,
+    RECORDS_BELOW_LOG_START,
+    /** From the log start offset on, as the next count. */
+    ABORTED_RECORDS,
+    UNDECIDED_RECORDS,
     UNREADABLE_BYTES
   }
 

@@ -86,6 +86,10 @@ public final class TransactionOutcomes {
     this.mostMarkers = mostMarkers;
   }
 
+  EvidenceView view() {
+    return view;
+  }
+
   /** Empty for a batch that is not data of a transaction. */
   public Optional<Outcome> of(Path log, long position, RecordBatchHeader batch) {
     if (!batch.isTransactional() || batch.isControl()) {

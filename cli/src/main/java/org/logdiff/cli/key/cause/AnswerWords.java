@@ -90,6 +90,7 @@ public final class AnswerWords {
                 answer.detail(
                     "Consumers get the record at offset %d only once the high watermark has passed it. The last known high watermark is %d, and not all replicas have the record."
                         .formatted(held.write().offset(), held.highWatermark())));
+    subject.value().ifPresent(this::retentionOf);
     otherValues();
     ReaderWords.limits(List.of(topic), answer);
     if (InternalTopic.of(topic.name()).isPresent()
@@ -98,6 +99,24 @@ public final class AnswerWords {
       answer.advice().clear(); // only Kafka itself may write to the topic
     }
     return answer;
+  }
+
+  private void retentionOf(Write value) {
+    Map<String, List<String>> brokers = new LinkedHashMap<>();
+    topic
+        .partition(subject.partition())
+        .obstacles()
+        .getOrDefault(value.offset(), Map.of())
+        .forEach(
+            (broker, retention) ->
+                retention.ifPresent(
+                    due ->
+                        brokers
+                            .computeIfAbsent(
+                                due.why() + " " + due.outlook(), any -> new ArrayList<>())
+                            .add(broker)));
+    brokers.forEach(
+        (why, names) -> answer.detail("The value has expired on " + Words.and(names) + ". " + why));
   }
 
   private String differ() {

@@ -23,7 +23,14 @@ final class CellWords {
     long atMs = table.atMs();
     boolean isBehind =
         table.columns().stream().anyMatch(other -> other.logEndOffset() > column.logEndOffset());
-    String willGo = "Will be removed" + when(cell, atMs) + ": ";
+    boolean isStopped =
+        column.nextPass() == CleanerTable.NextPass.STALLED
+            || column.nextPass() == CleanerTable.NextPass.CLEANER_DISABLED;
+    String will = isStopped ? "Stays until the cleaner works again, and is then" : "Will be";
+    if (cell.isExpired()) {
+      return will + " deleted by retention: its segment has expired.";
+    }
+    String willGo = will + " removed" + when(cell, atMs) + ": ";
     String forEver =
         column.hasRetention() ? "Kept until retention deletes its segment" : "Kept for ever";
     String sentence =
@@ -49,7 +56,7 @@ final class CellWords {
           case WILL_GO_WITHOUT_KEY -> willGo + "it has no key";
           case WILL_EXPIRE ->
               cell.notBeforeMs() <= atMs && !cell.waitsForRoll()
-                  ? "Will be removed by the next pass: its delete horizon has passed"
+                  ? will + " removed by the next pass: its delete horizon has passed"
                   : willGo + "its delete horizon will have passed";
           case WILL_EXPIRE_OR_BE_REPLACED ->
               willGo + "it expires, or offset " + cell.causeOffset() + " replaces it first";
@@ -99,6 +106,10 @@ final class CellWords {
   static String nextPass(Column column) {
     return switch (column.nextPass()) {
       case DUE -> "Due now.";
+      case STALLED ->
+          "Stalled: a pass has been due since "
+              + Times.readable(column.stalledSinceMs())
+              + ", and has not happened.";
       case SUPPOSED -> "Supposed to be due.";
       case AFTER_ROLL -> "Not before the active segment rolls.";
       case AFTER_DIRTY_RATIO -> "Not due: the dirty ratio is too low.";
