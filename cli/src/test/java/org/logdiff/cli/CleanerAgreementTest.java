@@ -137,6 +137,17 @@ class CleanerAgreementTest {
     assertFalse(run("key", "key-4", broker(1)).contains(deletes));
   }
 
+  @Test
+  void checkNamesTheOffsetBeyondDamageThatAStartWouldTruncate() throws IOException {
+    write(1, "foo-0", 0);
+    damage(4);
+    Files.writeString(broker(1).resolve("replication-offset-checkpoint"), "0\n1\nfoo 0 6\n");
+    Files.writeString(broker(1).resolve("recovery-point-offset-checkpoint"), "0\n1\nfoo 0 4\n");
+    String said = run("check", broker(1));
+    says(said, "start-loses-records");
+    says(said, "consumers can go on at offset 5");
+  }
+
   /** Three segments of a running broker. The key "gone" has a value at 0 and a tombstone at 3. */
   private void write(int node, String partition, int dayOfLastWrite) throws IOException {
     Files.createDirectories(broker(node).resolve(partition));

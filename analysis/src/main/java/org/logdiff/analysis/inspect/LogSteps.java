@@ -85,6 +85,12 @@ public final class LogSteps {
         most);
   }
 
+  /** The entries from one offset to another, both inclusive. */
+  public List<LogEntry> within(long first, long last) {
+    return entries(
+        wanted(first, last, false, Set.of(), Optional.empty()), entry -> true, Integer.MAX_VALUE);
+  }
+
   /** Up to so many transaction markers and unreadable batches from an offset on, ascending. */
   public List<LogEntry> markersFrom(long offset, int most) {
     return entries(

@@ -40,6 +40,7 @@ public final class Console {
   private final boolean errIsTerminal;
   private final Map<String, String> environment;
   private Printable printable;
+  private UnaryOperator<String> complaintLayout = UnaryOperator.identity();
   private EvidenceView view;
   private LongSupplier nanoClock = () -> 0;
   private final InputStream in;
@@ -311,7 +312,12 @@ public final class Console {
   /** Says on one line what went wrong. */
   public void complain(String message) {
     log.complained(message);
-    write("logdiff: " + printable.text(message) + "\n");
+    write(complaintLayout.apply("logdiff: " + printable.text(message)) + "\n");
+  }
+
+  /** Lets the shell, which knows its terminal's width, break long complaints between words. */
+  public void layOutComplaintsBy(UnaryOperator<String> layout) {
+    complaintLayout = layout;
   }
 
   /** Tells a person that a file is complete. Scripts and logs get no such line. */

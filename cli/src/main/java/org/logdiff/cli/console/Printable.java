@@ -13,7 +13,7 @@ public final class Printable {
   public static final int USUAL_LINE_COLUMNS = 80;
 
   /** Longer than any line, and with room to add an indent. */
-  static final int UNWRAPPED = Integer.MAX_VALUE / 2;
+  public static final int UNWRAPPED = Integer.MAX_VALUE / 2;
 
   private final boolean unicode;
   private final int screenColumns;

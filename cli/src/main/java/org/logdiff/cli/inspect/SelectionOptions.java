@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -19,6 +18,7 @@ import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.cli.option.OffsetSpan;
+import org.logdiff.cli.option.ProducerArgument;
 import org.logdiff.cli.option.TimeSpan;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyArgument;
@@ -28,7 +28,6 @@ import picocli.CommandLine.ParameterException;
 
 /** What of a log is wanted. */
 public final class SelectionOptions {
-  private static final Pattern PRODUCER = Pattern.compile("([0-9]{1,19})(?:/([0-9]{1,5}))?");
 
   @Option(
       names = "--offsets",
@@ -147,16 +146,15 @@ public final class SelectionOptions {
       throw new ParameterException(
           command, (tail == null ? "--limit: " : "--tail: ") + most + " is not at least 1");
     }
-    Matcher producerParts = producerParts(command);
+    ProducerArgument producerParts =
+        producer == null ? null : ProducerArgument.parse(producer, command);
     return new Selection(
         offsets.first(),
         offsets.last(),
         time.fromMs(),
         time.toMs(),
         keyFilter(command, decoder),
-        producerParts == null
-            ? OptionalLong.empty()
-            : OptionalLong.of(Long.parseLong(producerParts.group(1))),
+        producerParts == null ? OptionalLong.empty() : OptionalLong.of(producerParts.id()),
         producerEpoch(command, producerParts),
         leaderEpoch(command),
         kinds(command),
@@ -177,11 +175,11 @@ public final class SelectionOptions {
   }
 
   /** Of the producer that is asked for, told in either of two ways. */
-  private OptionalInt producerEpoch(CommandLine command, Matcher producerParts) {
+  private OptionalInt producerEpoch(CommandLine command, ProducerArgument producerParts) {
     if (producerParts == null) {
       return OptionalInt.empty();
     }
-    if (producerParts.group(2) == null) {
+    if (producerParts.epoch().isEmpty()) {
       return epoch == null ? OptionalInt.empty() : OptionalInt.of(epoch);
     }
     if (epoch != null) {
@@ -191,7 +189,7 @@ public final class SelectionOptions {
               + producer
               + " already has a producer epoch; for the leader epoch use --leader-epoch");
     }
-    return OptionalInt.of(Integer.parseInt(producerParts.group(2)));
+    return producerParts.epoch();
   }
 
   private OptionalInt leaderEpoch(CommandLine command) {
@@ -203,18 +201,6 @@ public final class SelectionOptions {
           command, "without --producer, --epoch means --leader-epoch; give only one of them");
     }
     return OptionalInt.of(epoch);
-  }
-
-  private Matcher producerParts(CommandLine command) {
-    if (producer == null) {
-      return null;
-    }
-    Matcher parts = PRODUCER.matcher(producer);
-    if (!parts.matches()) {
-      throw new ParameterException(
-          command, "--producer: '" + producer + "' is not a producer id such as 1000 or 1000/3");
-    }
-    return parts;
   }
 
   private Optional<KeyFilter> keyFilter(CommandLine command, RecordDecoder decoder) {

@@ -33,7 +33,16 @@ final class CandidateWords {
   List<String> of(String command, String label, String word, List<String> before) {
     return switch (label) {
       case "PLACE" -> places(word);
-      case "FILE", "DIR", "PATH" -> paths(session.view(), word);
+      case "FILE", "DIR", "PATH" ->
+          Stream.concat(
+                  paths(session.view(), word).stream(),
+                  List.of("inspect", "check").contains(command) ? filesHere() : Stream.empty())
+              .distinct()
+              .toList();
+      case "KIND" ->
+          List.of("batches", "markers").contains(command)
+              ? BatchFilter.KINDS
+              : CompletionWords.of(label);
       case "T-P" -> session.holdings().partitions().stream().map(TopicPartition::toString).toList();
       case "GLOB" ->
           session.holdings().partitions().stream().map(TopicPartition::topic).distinct().toList();
@@ -83,6 +92,11 @@ final class CandidateWords {
     return session.numbered().stream()
         .map(numbered -> Integer.toString(numbered.number()))
         .toList();
+  }
+
+  private Stream<String> filesHere() {
+    return session.holdings().at(session.position()).stream()
+        .flatMap(replica -> session.places().files(replica).stream());
   }
 
   /** Files and directories, the latter with a slash. */

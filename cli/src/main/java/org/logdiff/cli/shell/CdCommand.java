@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.request.NearestNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -38,8 +39,22 @@ final class CdCommand extends SessionCommand {
     session()
         .move(
             found.orElseThrow(
-                () -> new NotHere("there is no '" + place + "' here; ls lists what there is")));
+                () ->
+                    new NotHere(
+                        "there is no '"
+                            + place
+                            + "' here; "
+                            + suggestion(place)
+                            + "ls lists what there is")));
     return DONE;
+  }
+
+  private String suggestion(String typed) {
+    List<String> names = new ArrayList<>(session().holdings().brokers());
+    session().holdings().partitions().forEach(partition -> names.add(partition.toString()));
+    return NearestNames.mistyped(typed, names)
+        .map(name -> "did you mean " + name + "? ")
+        .orElse("");
   }
 
   /** One word is always a path, because a directory called "broker 3" may be another broker's. */

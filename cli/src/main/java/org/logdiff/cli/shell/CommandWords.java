@@ -19,7 +19,7 @@ final class CommandWords {
       Pattern.compile("(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\")\\s*+(?:;.*)?|(?:-h|--help)\\s*|;.*");
 
   private final String line;
-  private final boolean allowsPipe;
+
   private final List<Typed> commands = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
   private List<String> words = new ArrayList<>();
@@ -48,17 +48,15 @@ final class CommandWords {
    */
   record Line(List<Typed> commands, Optional<String> program) {}
 
-  private CommandWords(String line, boolean allowsPipe) {
+  private CommandWords(String line) {
     this.line = line;
-    this.allowsPipe = allowsPipe;
   }
 
   /**
-   * @param allowsPipe false to take a bar as a word
    * @throws IllegalArgumentException with a message for the user
    */
-  static Line parse(String line, boolean allowsPipe) {
-    CommandWords parser = new CommandWords(line, allowsPipe);
+  static Line parse(String line) {
+    CommandWords parser = new CommandWords(line);
     parser.split();
     return new Line(parser.commands, parser.program);
   }
@@ -73,7 +71,7 @@ final class CommandWords {
         break;
       } else if (c == '#' && !isInWord) {
         break;
-      } else if (c == '|' && !isInWord && allowsPipe && !line.substring(at + 1).isBlank()) {
+      } else if (c == '|' && !isInWord && !line.substring(at + 1).isBlank()) {
         program = Optional.of(line.substring(at + 1).strip());
         break;
       } else if (c == '>' && !isInWord) {

@@ -95,12 +95,12 @@ final class FindCommand extends ShowingCommand {
       case "marker" -> record(steps, from, RecordKind.MARKER);
       case "key" -> {
         KeyFilter key = key();
-        yield steps.go(steps.nearest(back, log -> log.record(from, back, key)), none());
+        yield search(steps, from, (log, beyond, isBack) -> log.record(beyond, isBack, key));
       }
       case "value" -> value(steps, from);
       case "header" -> {
         HeaderFilter header = parsed(() -> HeaderFilter.parse(text));
-        yield steps.go(steps.nearest(back, log -> log.record(from, back, header)), none());
+        yield search(steps, from, (log, beyond, isBack) -> log.record(beyond, isBack, header));
       }
       case "gap" -> gap(from);
       default -> damage(from);
@@ -128,6 +128,38 @@ final class FindCommand extends ShowingCommand {
         found, "there is no record with this key here; 'help find' lists the other searches");
   }
 
+  private interface Search {
+    Optional<LogEntry> in(LogSteps log, long beyondOffset, boolean isBackward);
+  }
+
+  /** If nothing lies ahead, the answer says whether there is a match at or behind the cursor. */
+  private int search(Steps steps, long from, Search search) throws NotHere, IOException {
+    Optional<Steps.Found> ahead = steps.nearest(back, log -> search.in(log, from, back));
+    if (ahead.isPresent() || session().position().offset().isEmpty()) {
+      return steps.go(ahead, none());
+    }
+    Optional<Steps.Found> behind =
+        steps.nearest(!back, log -> search.in(log, back ? from - 1 : from + 1, !back));
+    if (text != null && behind.filter(found -> found.entry().offset() == from).isPresent()) {
+      session()
+          .say(
+              "The %s record with this %s is at the current offset, %d."
+                  .formatted(back ? "first" : "last", sought, from));
+      return steps.go(behind, none());
+    }
+    return steps.go(
+        ahead,
+        none()
+            + behind
+                .map(
+                    found ->
+                        "; the "
+                            + (back ? "first" : "last")
+                            + " one is at offset "
+                            + found.entry().offset())
+                .orElse(", or at any other offset"));
+  }
+
   private KeyFilter key() {
     return parsed(() -> KeyArgument.parse(text, Optional.empty(), session().settings().decoder()));
   }
@@ -146,7 +178,7 @@ final class FindCommand extends ShowingCommand {
   }
 
   private int record(Steps steps, long from, RecordKind kind) throws NotHere, IOException {
-    return steps.go(steps.nearest(back, log -> log.record(from, back, kind)), none());
+    return search(steps, from, (log, beyond, isBack) -> log.record(beyond, isBack, kind));
   }
 
   private int value(Steps steps, long from) throws NotHere, IOException {
@@ -155,7 +187,8 @@ final class FindCommand extends ShowingCommand {
     Settings settings = session().settings();
     ValueDecoder decoder =
         settings.decoding().isAutomatic() ? Decoder.auto(settings.decoder()) : settings.decoding();
-    return steps.go(steps.nearest(back, log -> log.record(from, back, pattern, decoder)), none());
+    return search(
+        steps, from, (log, beyond, isBack) -> log.record(beyond, isBack, pattern, decoder));
   }
 
   private <T> T parsed(Supplier<T> parser) {

@@ -3,6 +3,7 @@ package org.logdiff.cli.shell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -60,6 +62,8 @@ final class FindingsCommand extends ShowingCommand {
       description = "List every finding. Default: the first ones of each cause.")
   private boolean listsAll;
 
+  private final Map<String, KeyWord> keyWords = new HashMap<>();
+
   FindingsCommand(Session session) {
     super(session);
   }
@@ -88,7 +92,7 @@ final class FindingsCommand extends ShowingCommand {
     }
     List<Causes.Group> causes = summary.causes().groups();
     int most =
-        listsAll || !words.isEmpty()
+        listsAll || session().isRedirected() || !words.isEmpty()
             ? Integer.MAX_VALUE
             : Math.max(FEWEST_LINES_OF_A_CAUSE, LINES / Math.max(1, causes.size()));
     int first = 0;
@@ -115,8 +119,16 @@ final class FindingsCommand extends ShowingCommand {
             ? "'finding N' shows a finding and goes there. 'diff' prints the plan."
             : causes.isEmpty()
                 ? "There are no findings. 'diff' says what was compared."
-                : "No finding has these words. 'findings --all' lists all findings.");
+                : "No finding has these words. 'findings --all' lists all findings."
+                    + (namesOnlySomeKeys()
+                        ? " A lost marker names only some of its keys, so also try 'key KEY'."
+                        : ""));
     return DONE;
+  }
+
+  private boolean namesOnlySomeKeys() {
+    return session().numbered().stream()
+        .anyMatch(each -> each.finding().key() == null && each.finding().producerId() != null);
   }
 
   /** Says nothing if the verdict is about this partition alone. */
@@ -147,6 +159,7 @@ final class FindingsCommand extends ShowingCommand {
     boolean hasSeveralPartitions = session().report().orElseThrow().partitions().size() > 1;
     boolean hasSeveralReplicas = PlacedFinding.replicas(cause.findings()).size() > 1;
     List<FindingRows.Row> rows = new ArrayList<>();
+    int printed = 0;
     Set<List<String>> lines = new HashSet<>();
     for (Comparisons.Numbered each : findings.subList(0, shown(findings.size(), most))) {
       Finding finding = each.finding();
@@ -157,40 +170,38 @@ final class FindingsCommand extends ShowingCommand {
       if (!lines.add(List.of(each.partition(), kind, subject))) {
         subject += ", fingerprint " + finding.fingerprint();
       }
-      if (hasAllWords(each, subject)) {
+      if (hasAllWords(each, subject, finding)) {
         rows.add(
             new FindingRows.Row(
                 each.number(), hasSeveralPartitions ? each.partition() : "", kind, subject));
       }
       for (FurtherKeys.Member member :
           most == Integer.MAX_VALUE ? FurtherKeys.of(finding) : List.<FurtherKeys.Member>of()) {
-        if (rows.size() >= MOST_ROWS) {
+        if (rows.size() >= MOST_ROWS && !session().isRedirected()) {
           break;
         }
-        String other =
-            "offset "
-                + member.valueOffset()
-                + ", "
-                + key(
-                    finding
-                        .withKey(
-                            Impacts.decoded(
-                                TopicPartition.parse(each.partition()).orElseThrow().topic(),
-                                new KeyEvidence(member.key())))
-                        .with(List.of(), List.of()));
-        if (hasAllWords(each, other)) {
+        if (rows.size() >= MOST_ROWS) {
+          printed += print(page, cause, rows, printed);
+        }
+        Finding ofKey =
+            finding
+                .withKey(
+                    Impacts.decoded(
+                        TopicPartition.parse(each.partition()).orElseThrow().topic(),
+                        new KeyEvidence(member.key())))
+                .with(List.of(), List.of());
+        String other = "offset " + member.valueOffset() + ", " + key(ofKey);
+        if (hasAllWords(each, other, ofKey)) {
           rows.add(
               new FindingRows.Row(
                   each.number(), hasSeveralPartitions ? each.partition() : "", kind, other));
         }
       }
     }
-    if (rows.isEmpty()) {
+    if (rows.isEmpty() && printed == 0) {
       return 0;
     }
-    page.blank();
-    page.paragraph(0, cause.paragraph().text());
-    new FindingRows(page, session().columns()).render(rows);
+    printed += print(page, cause, rows, printed);
     int rest = findings.size() - shown(findings.size(), most);
     if (rest > 0) {
       page.paragraph(
@@ -205,16 +216,45 @@ final class FindingsCommand extends ShowingCommand {
       page.paragraph(
           7,
           Phrases.count(further, "more key has", "more keys have")
-              + " the same cause, and the number of an example. "
-              + (rows.size() >= MOST_ROWS
-                  ? "'diff --keys FILE' lists all of them."
-                  : "'findings WORD' searches them too."));
+              + " the same cause. "
+              + (most < Integer.MAX_VALUE
+                  ? "'findings KEY' searches them too."
+                  : printed >= MOST_ROWS && !session().isRedirected()
+                      ? "'findings > FILE' lists all of them."
+                      : "Such keys share the number of one finding, and 'key KEY' or 'goto OFFSET' shows each."));
     }
-    return rows.size();
+    return printed;
+  }
+
+  /** Empties the rows, and returns how many they were. */
+  private int print(Page page, Causes.Group cause, List<FindingRows.Row> rows, int printed)
+      throws IOException {
+    if (printed == 0) {
+      page.blank();
+      page.paragraph(0, cause.paragraph().text());
+    }
+    new FindingRows(page, session().columns()).render(rows);
+    int count = rows.size();
+    rows.clear();
+    return count;
+  }
+
+  private boolean hasKey(Finding finding, String word) {
+    KeyWord sought = keyWords.computeIfAbsent(word, KeyWord::new);
+    if (finding.key() == null) {
+      LossDetail.Keys keys = finding.detail().loss().keys();
+      return keys != null
+          && keys.examples().stream().map(KeyEvidence::bytes).anyMatch(sought::matches);
+    }
+    return sought.matches(finding.key().bytes())
+        || decoded(finding, session().settings().showing(true, false).keys()).contains(word);
   }
 
   /** A broker is given by its directory, or by two words such as "broker 2". */
-  private boolean hasAllWords(Comparisons.Numbered numbered, String subject) {
+  private boolean hasAllWords(Comparisons.Numbered numbered, String subject, Finding ofKey) {
+    if (words.isEmpty()) {
+      return true;
+    }
     Finding finding = numbered.finding();
     String directory = Objects.toString(session().comparedNames().stored(finding.replica()), "");
     String text =
@@ -223,7 +263,9 @@ final class FindingsCommand extends ShowingCommand {
     while (next < words.size()) {
       String pair = String.join(" ", words.subList(next, Math.min(next + 2, words.size())));
       boolean isNodeId = session().comparedNames().isByNodeId(pair);
-      if (isNodeId ? !pair.equals(finding.replica()) : !text.contains(words.get(next))) {
+      if (isNodeId
+          ? !pair.equals(finding.replica())
+          : !text.contains(words.get(next)) && !hasKey(ofKey, words.get(next))) {
         return false;
       }
       next += isNodeId ? 2 : 1;
@@ -262,6 +304,10 @@ final class FindingsCommand extends ShowingCommand {
     if (!keys.showsAll()) {
       return keys.digest(finding.key().bytes()).substring(0, RecordCells.HASH_COLUMNS);
     }
+    return decoded(finding, keys);
+  }
+
+  private String decoded(Finding finding, KeyDisclosure keys) {
     return new KeyLine(session().console().printable(), keys)
         .of(finding)
         .replaceFirst(" \\(\\d+ bytes?\\)$", "");

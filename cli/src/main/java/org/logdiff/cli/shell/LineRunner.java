@@ -14,7 +14,24 @@ import org.logdiff.cli.output.json.ToolJson;
 
 /** Runs commands in a session. */
 final class LineRunner {
-  private static final Map<String, String> SHORT_NAMES = Map.of("q", "quit", "?", "help");
+  private static final Map<String, String> SHORT_NAMES =
+      Map.of("q", "quit", "?", "help", "\\q", "quit", ":q", "quit");
+
+  /** For the commands of other tools. */
+  private static final Map<String, String> HINTS =
+      Map.of(
+          "pwd",
+          "the prompt shows where you are, and 'ls /' lists the directories",
+          "cat",
+          "'inspect FILE' decodes a file",
+          "less",
+          "'inspect FILE' decodes a file",
+          "dump",
+          "'inspect' lists the records here, and 'hex' shows their bytes",
+          "grep",
+          "'find KEY' and 'find value REGEX' search the log",
+          "txnindex",
+          "'inspect *.txnindex' lists the aborted transactions of each replica");
 
   private final Session session;
   private final CommandLineCommands base;
@@ -44,16 +61,22 @@ final class LineRunner {
 
   /** Runs the commands of a line; the gravest exit status counts. */
   int line(String line) {
-    return parse(line, false)
-        .map(parsed -> commands(parsed.commands()))
-        .orElse(SessionCommand.NOT_DONE);
+    Optional<CommandWords.Line> read = parse(line);
+    if (read.flatMap(CommandWords.Line::program).isPresent()) {
+      session
+          .console()
+          .complain(
+              "'|' works only at the prompt of a terminal; pipe the output of logdiff itself, or use '> FILE'");
+      return SessionCommand.NOT_DONE;
+    }
+    return read.map(parsed -> commands(parsed.commands())).orElse(SessionCommand.NOT_DONE);
   }
 
   /** Reads a line that was typed; empty if it is malformed, which has then been said. */
-  Optional<CommandWords.Line> parse(String line, boolean allowsPipe) {
+  Optional<CommandWords.Line> parse(String line) {
     session.typed(line);
     try {
-      return Optional.of(CommandWords.parse(line, allowsPipe));
+      return Optional.of(CommandWords.parse(line));
     } catch (IllegalArgumentException e) {
       session.console().complain(e.getMessage());
       return Optional.empty();
@@ -146,6 +169,10 @@ final class LineRunner {
   private String unknown(String name) {
     if (name.matches("[0-9]+")) {
       return "'%s' is not a command; 'goto %s' goes to that offset".formatted(name, name);
+    }
+    String hint = HINTS.get(name.startsWith("/") ? "grep" : name);
+    if (hint != null) {
+      return "there is no command '" + name + "'; " + hint;
     }
     List<String> similar = tree.similar(name);
     return "there is no command '"

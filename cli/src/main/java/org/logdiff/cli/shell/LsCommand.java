@@ -58,6 +58,7 @@ final class LsCommand extends SessionCommand {
       replicas(session().holdings().at(position), listing);
     } else {
       files(session().view(), session().holdings().at(position).get(0), position.file(), listing);
+      position.file().ifPresent(any -> session().say("'inspect' shows what the file holds."));
     }
     return DONE;
   }

@@ -18,8 +18,8 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param sentence the finding's number and summary
  */
 record MissingMarker(String replica, OffsetRange offsets, String sentence) {
-  /** The first ones of the current partition that can lie at or above an offset. */
-  static List<MissingMarker> from(Session session, long offset, int most) throws NotHere {
+  /** The first ones of the current partition that a filter takes. */
+  static List<MissingMarker> from(Session session, BatchFilter filter) throws NotHere {
     List<HeldReplica> replicas = session.allReplicas();
     if (replicas.size() < 2) {
       return List.of();
@@ -30,7 +30,12 @@ record MissingMarker(String replica, OffsetRange offsets, String sentence) {
       for (Finding finding : EachMarker.in(List.of(numbered.finding()))) {
         AffectedTransaction.of(finding)
             .flatMap(AffectedTransaction::markerOffsets)
-            .filter(span -> span.last() >= offset && finding.producerId() != null)
+            .filter(
+                span ->
+                    span.last() >= filter.offsets().first()
+                        && span.first() <= filter.offsets().last()
+                        && filter.takes(finding)
+                        && finding.producerId() != null)
             .ifPresent(
                 span ->
                     all.add(
@@ -46,7 +51,7 @@ record MissingMarker(String replica, OffsetRange offsets, String sentence) {
     }
     return all.stream()
         .sorted(Comparator.comparingLong(each -> each.offsets.first()))
-        .limit(most)
+        .limit(filter.most())
         .toList();
   }
 

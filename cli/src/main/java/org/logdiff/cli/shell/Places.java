@@ -161,12 +161,12 @@ final class Places {
 
   /** The files of the one replica that a position means; empty if it is not one. */
   List<String> files(Position position) {
-    Optional<HeldReplica> replica = holdings.only(position);
-    if (replica.isEmpty()) {
-      return List.of();
-    }
+    return holdings.only(position).map(this::files).orElse(List.of());
+  }
+
+  List<String> files(HeldReplica replica) {
     try {
-      return view.list(replica.get().directory()).stream()
+      return view.list(replica.directory()).stream()
           .filter(entry -> !entry.isDirectory())
           .map(DirectoryEntry::name)
           .sorted()

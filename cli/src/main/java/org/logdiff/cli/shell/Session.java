@@ -58,6 +58,7 @@ final class Session {
   private List<Comparisons.Numbered> numbered;
   private boolean wereValuesAskedFor;
   private boolean isOver;
+  private boolean isRedirected;
   private boolean showsFindings;
   private boolean followsFindings;
   private boolean isComparisonImplied;
@@ -302,18 +303,37 @@ final class Session {
     isOver = true;
   }
 
+  /**
+   * Whether the user has sent the output to a program or a file, which gets every row of a list.
+   */
+  boolean isRedirected() {
+    return isRedirected;
+  }
+
+  /** Runs commands whose output does not go to the screen, and so is not cut to its width. */
+  int redirected(IntSupplier commands) {
+    boolean was = isRedirected;
+    IntSupplier usualColumns = columns;
+    isRedirected = true;
+    columns = () -> Printable.UNWRAPPED;
+    try {
+      return commands.getAsInt();
+    } finally {
+      isRedirected = was;
+      columns = usualColumns;
+    }
+  }
+
   /** Runs a command whose output goes to a file. */
   int writingTo(OutputStream file, IntSupplier command) {
     Console usual = console;
-    IntSupplier usualColumns = columns;
     console = usual.into(file);
-    columns = console.printable()::lineColumns;
+
     try {
-      return command.getAsInt();
+      return redirected(command);
     } finally {
       console.out().flush();
       console = usual;
-      columns = usualColumns;
     }
   }
 

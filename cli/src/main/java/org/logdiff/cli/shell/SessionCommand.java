@@ -3,6 +3,7 @@ package org.logdiff.cli.shell;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.logdiff.analysis.replica.Unreadable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -59,6 +60,10 @@ abstract class SessionCommand implements Callable<Integer> {
   final int complain(String what) {
     session.console().complain(what);
     return NOT_DONE;
+  }
+
+  final CommandLine commandLine() {
+    return spec.commandLine();
   }
 
   final ParameterException problem(String message) {

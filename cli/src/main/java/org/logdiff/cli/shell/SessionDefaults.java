@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ColorMode;
@@ -15,7 +17,9 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.SchemaOptions;
+import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -159,6 +163,9 @@ final class SessionDefaults {
     if (isOpen(parsed, SchemaOptions.SCHEMAS) && settings.decoding().isAutomatic()) {
       words.addAll(schemas(command, parsed));
     }
+    if (session.isRedirected() && command.equals("key") && isOpen(parsed, "--limit")) {
+      words.add("--limit=" + (Integer.MAX_VALUE - 1));
+    }
     if (settings.at().isPresent() && isOpen(parsed, "--at")) {
       words.addAll(List.of("--at", settings.at().get().toString()));
     }
@@ -211,6 +218,7 @@ final class SessionDefaults {
               parsed.matchedPositionals().isEmpty()
                   && !parsed.hasMatchedOption("--topic")
                   && !parsed.hasMatchedOption("--transactional-id");
+          case "key" -> isKeyHere(parsed);
           default -> false;
         };
     return isOpen && isOpen(parsed, PARTITION)
@@ -220,6 +228,43 @@ final class SessionDefaults {
             .map(p -> List.of(PARTITION, p.toString()))
             .orElse(List.of())
         : List.of();
+  }
+
+  /** A key that the current partition lacks is searched everywhere. */
+  private boolean isKeyHere(ParseResult parsed) {
+    if (parsed.matchedPositionals().size() != 1
+        || session.position().partition().isEmpty()
+        || hasAny(
+            parsed, PARTITION, "--topic", "--misdirected", "--bootstrap-server", "--redact")) {
+      return false;
+    }
+    TopicPartition here = session.position().partition().get();
+    KeyFilter key;
+    try {
+      key =
+          KeyArgument.parse(
+              parsed.matchedPositional(0).originalStringValues().get(0),
+              Optional.empty(),
+              session.settings().decoder());
+    } catch (IllegalArgumentException e) {
+      return false; // the command says what is wrong with the key
+    }
+    boolean isHere =
+        session.holdings().ofPartition(here).stream()
+            .anyMatch(
+                replica ->
+                    new LogSteps(
+                            session.view(), replica.directory(), session.console()::wantsResults)
+                        .record(-1, false, key)
+                        .isPresent());
+    session.console().out().flush();
+    session
+        .console()
+        .advise(
+            isHere
+                ? "This answer is for " + here + ". Add -t '*' to search all topics."
+                : "The key was not found in " + here + ", so all partitions are searched.");
+    return isHere;
   }
 
   private List<String> directories(String command, int given) throws NotHere {

@@ -24,6 +24,7 @@ final class ShellTree {
       footer = {
         "A command without a directory uses those of the session, or the current",
         "place. ';' separates commands, '#' begins a comment, TAB completes.",
+        "'inspect *.txnindex' decodes the transaction indexes, as any other file.",
         "'> FILE' saves a command's output. Ctrl-C stops a command, 'q' leaves."
       })
   private static final class Root {}

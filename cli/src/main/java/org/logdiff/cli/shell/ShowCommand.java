@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogEntry;
+import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.report.Exhibit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -72,9 +73,13 @@ final class ShowCommand extends ShowingCommand {
     long offset = given == null ? citedInstead(session, here).orElse(here) : here;
     List<String> words = new ArrayList<>(List.of("inspect"));
     for (HeldReplica replica : session.replicas()) {
-      Optional<LogEntry> there = session.steps(replica).at(offset);
+      LogSteps log = session.steps(replica);
+      Optional<LogEntry> there = log.at(offset);
+
       if (there.isPresent()) {
         session.record().see(replica, there.get());
+        words.add(session.place(replica).toString());
+      } else if (options.contains("--batches") && Steps.spanning(log, offset).isPresent()) {
         words.add(session.place(replica).toString());
       } else {
         session.say(new Steps(session).beside(replica, offset));

@@ -9,8 +9,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
+import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Steps that are taken on all replicas that the position means, in step. */
 final class Steps {
@@ -113,7 +115,23 @@ final class Steps {
     if (before.isEmpty() && after.isEmpty() && !steps.failures().isEmpty()) {
       return replica.broker() + " cannot be read";
     }
-    return replica.broker() + " has nothing at offset " + offset + neighbours(before, after);
+    Optional<RecordBatchHeader> batch = spanning(steps, offset);
+    String lack =
+        batch.isPresent()
+            ? " has the batch %d..%d, but no record"
+                .formatted(batch.get().baseOffset(), batch.get().lastOffset())
+            : steps.damageMet().isEmpty()
+                ? " has nothing"
+                : " has damage nearby, and no readable record";
+    return replica.broker() + lack + " at offset " + offset + neighbours(before, after);
+  }
+
+  /** The batch that spans an offset. It keeps its offsets when compaction removes some records. */
+  static Optional<RecordBatchHeader> spanning(LogSteps log, long offset) {
+    return log.batchesFrom(offset, 1).stream()
+        .map(Item.Batch::header)
+        .filter(header -> header.baseOffset() <= offset)
+        .findFirst();
   }
 
   private static String neighbours(Optional<LogEntry> before, Optional<LogEntry> after) {

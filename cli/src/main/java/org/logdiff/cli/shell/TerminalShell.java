@@ -17,6 +17,7 @@ import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp;
 import org.logdiff.cli.console.Interruption;
+import org.logdiff.cli.output.text.Wrapping;
 
 /** Somebody at a terminal: editing, completion, history, pages, Ctrl-C and Ctrl-D. */
 final class TerminalShell {
@@ -41,6 +42,7 @@ final class TerminalShell {
   int run(Session session, LineRunner runner, Optional<Path> historyFile) {
     LineReader reader = reader(session, runner, historyFile);
     session.measureBy(this::width);
+    session.console().layOutComplaintsBy(text -> String.join("\n", Wrapping.of(text, width())));
     session.clearScreenWith(this::clearScreen);
     session.askWith(question -> ask(reader, question));
     session.keepHistory(() -> lines(reader.getHistory()));
@@ -57,7 +59,7 @@ final class TerminalShell {
         Thread.interrupted(); // a Ctrl-C for the line that came too late
         interruption.clear();
         pager.begin();
-        Optional<CommandWords.Line> parsed = runner.parse(line, true);
+        Optional<CommandWords.Line> parsed = runner.parse(line);
         if (parsed.isPresent() && parsed.get().program().isPresent()) {
           pipe(session, runner, parsed.get());
         } else if (parsed.isPresent()) {
@@ -151,7 +153,7 @@ final class TerminalShell {
       Process process = builder.start();
       try (OutputStream input = process.getOutputStream()) {
         pager.divert(input);
-        runner.commands(line.commands());
+        session.redirected(() -> runner.commands(line.commands()));
       } catch (IOException e) {
         interruption.satisfy(); // it has seen enough
       }

@@ -11,9 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandWordsTest {
   private static List<List<String>> words(String line) {
-    return CommandWords.parse(line, true).commands().stream()
-        .map(CommandWords.Typed::words)
-        .toList();
+    return CommandWords.parse(line).commands().stream().map(CommandWords.Typed::words).toList();
   }
 
   @Test
@@ -72,7 +70,7 @@ class CommandWordsTest {
         "'never closed"
       })
   void aNoteIsTheRestOfTheLine(String text) {
-    CommandWords.Line line = CommandWords.parse("next; note " + text, true);
+    CommandWords.Line line = CommandWords.parse("next; note " + text);
     assertEquals(List.of("note", "--", text), line.commands().get(1).words());
     assertEquals(Optional.empty(), line.commands().get(1).output());
     assertEquals(Optional.empty(), line.program());
@@ -88,7 +86,7 @@ class CommandWordsTest {
   @Test
   void aFileBelongsToOneCommandAndAPipeToTheLine() {
     CommandWords.Line line =
-        CommandWords.parse("ls >a; next 2 >> 'b c'; find value x|y | wc -l; true", true);
+        CommandWords.parse("ls >a; next 2 >> 'b c'; find value x|y | wc -l; true");
     assertEquals(
         List.of(
             new CommandWords.Typed(

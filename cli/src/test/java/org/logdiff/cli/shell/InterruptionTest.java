@@ -95,7 +95,7 @@ class InterruptionTest {
   void anInterruptedCommandShowsNothingAndSaysSo(String line) throws IOException {
     LineRunner runner = runner();
     List<List<String>> commands =
-        CommandWords.parse(line, false).commands().stream().map(CommandWords.Typed::words).toList();
+        CommandWords.parse(line).commands().stream().map(CommandWords.Typed::words).toList();
     commands.subList(0, commands.size() - 1).forEach(runner::run);
     interruption.request();
     assertEquals(2, runner.run(commands.get(commands.size() - 1)));

@@ -143,6 +143,15 @@ class ShellInTerminalIT {
 
       tmux.press("kafka2/foo-0@7> diff;diff;mark never", "Up", "Up", "Up", "Up");
       tmux.press("kafka2/foo-0@7>", "C-c");
+      assertEquals(
+          "0",
+          tmux.run("batches | grep -c 'Up to 20'", "kafka2/foo-0@7>")
+              .lines()
+              .reduce((a, b) -> b)
+              .orElseThrow()
+              .strip());
+      tmux.press("kafka2/foo-0@7> inspect leader-epoch-checkpoint", "inspect leader-e", "Tab");
+      tmux.press("kafka2/foo-0@7>", "C-c");
       tmux.run("note unsaved", "kafka2/foo-0@7>");
       tmux.press(QUESTION, "C-d");
       tmux.press("kafka2/foo-0@7>", "C-c");
