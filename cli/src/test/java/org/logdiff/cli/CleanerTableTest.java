@@ -178,7 +178,12 @@ class CleanerTableTest {
 
   @Test
   void retentionMeansThatNothingIsKeptForEver() {
-    String text = run(1, "clean " + LOST + " --config cleanup.policy=compact,delete");
+    String text =
+        run(
+            1,
+            "clean "
+                + LOST
+                + " --config cleanup.policy=compact,delete --config retention.ms=3000000000000");
     assertHas("Kept until retention", text);
     assertFalse(text.contains("for ever"), text);
   }
