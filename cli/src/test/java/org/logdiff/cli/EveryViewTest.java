@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.AffectedTransaction.Served;
@@ -30,6 +32,7 @@ import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.MarkerCertainty;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.shell.ShellCommands;
 import org.logdiff.samples.Samples;
 import picocli.CommandLine.Model.ArgSpec;
@@ -326,6 +329,140 @@ class EveryViewTest {
                           + partition.name()),
                   answer);
             });
+  }
+
+  /** The leader is -1 for a sample as it is. In the last three, broker 2 is still down. */
+  @ParameterizedTest
+  @CsvSource({
+    "lost-tombstone, 2",
+    "lost-abort-marker-tv2-killed, 2",
+    "lost-abort-marker-tv2-killed, 1",
+    "lost-commit-marker-tv2-killed, 2",
+    "lost-commit-marker-tv0-stopped, -1",
+    "stuck-lso-tv2-killed, 2",
+    "marker-gone-before-catch-up, -1",
+    "marker-gone-before-catch-up, 1",
+    "tombstone-gone-before-catch-up, -1"
+  })
+  void everyViewHasEachTrueFactOfALoss(String sample, int leader, @TempDir Path folder)
+      throws IOException {
+    SamplePartition partition =
+        leader < 0
+            ? SamplePartition.of(Samples.named(sample), "foo-0")
+            : RewoundSample.of(sample, leader, folder).partition();
+    JsonNode losses = partition.json("compare", "-k", "--incident=-").get("losses");
+    List<JsonNode> all = losses.findValues("facts");
+    assertEquals(
+        all,
+        partition
+            .json("compare", "-k", "--json=-")
+            .at("/partitions/0/losses")
+            .valueStream()
+            .toList());
+    String screen = partition.run("compare", "-k");
+    String page =
+        partition
+            .run("compare", "-k", "--report=-")
+            .replaceAll("<[^>]*>", "")
+            .replace("&quot;", "\"");
+    Path summary = folder.resolve("summary.md");
+    partition.run("shell", "-c", "set keys; export " + summary);
+    String chat = partition.run("compare", "-k", "--markdown=-");
+    assertEquals(leader == 2, screen.contains("Happening now"), screen);
+
+    for (TrueLoss truth : TrueLoss.allIn(partition)) {
+      JsonNode facts = truth.among(all.stream());
+      assertEquals(truth.keys(), facts.at("/exampleKeys").findValuesAsText("text"));
+      assertTrue(
+          truth.fits(facts.get(truth.transaction().isPresent() ? "decided" : "written")),
+          facts::toString);
+      assertEquals("proven", facts.get("certainty").asText());
+      assertEquals(leader == 2 ? "yes" : "no", facts.at("/consumers/affectedNow").asText());
+      String fingerprint =
+          losses.findParents("facts").get(all.indexOf(facts)).get("fingerprint").asText();
+      String firstPage = firstPage(partition, "set keys; finding " + fingerprint);
+      for (String view : List.of(screen, firstPage, page, Files.readString(summary), chat)) {
+        wordsOf(truth, facts).forEach(words -> assertHas(view, words));
+        truth
+            .keys()
+            .forEach(key -> assertEquals(!view.equals(chat), view.contains('"' + key + '"'), view));
+        assertFalse(view.contains("(COMMIT or ABORT)"), view);
+        if (!view.equals(screen)) {
+          assertHas(
+              view,
+              leader == 2
+                  ? "Broker 2 has been the leader since "
+                      + Times.readableIn(facts.at("/consumers/leaderSince").asText())
+                  : "Not happening now");
+          assertHas(
+              view, facts.get("typeInDoubt").asBoolean() ? "missing record may be a" : "How sure");
+        }
+      }
+    }
+  }
+
+  /** With offset 2 below the log start, the hidden tombstone has nothing left to delete. */
+  @Test
+  void noViewSaysThatConsumersMissRecordsThatNoReplicaServes(@TempDir Path folder)
+      throws IOException {
+    SamplePartition partition =
+        RewoundSample.of("lost-commit-marker-tv2-killed", 2, folder).partition();
+    for (Path broker : partition.sample().brokers()) {
+      Files.writeString(broker.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 3\n");
+    }
+    for (String form :
+        List.of("--verbose", "--incident=-", "--json=-", "--report=-", "--markdown=-")) {
+      String view = partition.run("compare", form);
+      assertHas(view, "replaced or deleted since. Consumers get the same from each replica.");
+      assertFalse(view.contains("miss committed records"), view);
+    }
+  }
+
+  @Test
+  void aCertainMarkerGetsNoAssumptionsFromATombstoneBesideIt() throws IOException {
+    SamplePartition partition = SamplePartition.of(Samples.named("stuck-lso-tv2-killed"), "foo-0");
+
+    assertHas(firstPage(partition, "finding lost-commit-marker"), "How sure: certain; it follows");
+    assertHas(
+        partition.run("compare", "--markdown=-"),
+        "How sure: certain, unless Kafka's cleaner is faulty.");
+  }
+
+  private static List<String> wordsOf(TrueLoss truth, JsonNode facts) {
+    boolean isExact = facts.at("/offsets/0").equals(facts.at("/offsets/1"));
+    List<String> words = new ArrayList<>();
+    words.add("broker " + truth.broker());
+    words.add(
+        isExact
+            ? "at offset " + truth.offset()
+            : "within offsets " + facts.at("/offsets/0") + "-" + facts.at("/offsets/1"));
+    words.add(
+        truth
+            .transaction()
+            .map(
+                each ->
+                    each.get("outcome").asText()
+                        + " marker of transaction "
+                        + each.get("transactionalId"))
+            .orElse("tombstone"));
+    if (!isExact && truth.transaction().isPresent()) {
+      words.add("ed at " + Times.readableIn(facts.at("/decided/from").asText()) + ")");
+    }
+    return words;
+  }
+
+  /** What a terminal of 80 by 24 shows between the command and the pager's prompt, in one line. */
+  private static String firstPage(SamplePartition partition, String commands) {
+    TestConsole test = TestConsole.screen();
+    Program.run(
+        test.console,
+        "shell",
+        partition.sample().directory().toString(),
+        "-p",
+        partition.name(),
+        "-c",
+        commands);
+    return test.out().lines().limit(22).map(String::strip).collect(Collectors.joining(" "));
   }
 
   @Test

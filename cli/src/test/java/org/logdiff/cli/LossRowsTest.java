@@ -78,7 +78,10 @@ class LossRowsTest {
           screens.computeIfAbsent(
               loss.get("partition").asText(), name -> run(sample, "-p", name, "-k"));
       long offset = loss.get("offset").asLong();
-      String kind = loss.get("kind").asText();
+      String kind =
+          new TrueLoss(
+                  SamplePartition.of(Samples.named(sample), loss.get("partition").asText()), loss)
+              .type();
       assertTrue(
           ROW.matcher(screen)
               .results()
@@ -93,11 +96,10 @@ class LossRowsTest {
     }
   }
 
-  private static boolean isOfKind(String word, String findingId) {
-    return findingId.contains(
-        word.contains(" or ") || word.equals("transaction")
-            ? "marker"
-            : word.toLowerCase(Locale.ROOT));
+  private static boolean isOfKind(String word, String type) {
+    return word.contains(" or ") || word.equals("transaction")
+        ? !type.equals("tombstone")
+        : type.equals(word.toLowerCase(Locale.ROOT));
   }
 
   @Test

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,22 +88,23 @@ class SameCertaintyTest {
         answers(folder),
         "foo-0 error probable lost-",
         "kafka2 foo-0 (probably)",
-        "foo-0 kafka2 probable 1 lost-");
+        "\"brokerId\": 2, \"certainty\": \"probable\", \"count\": 1");
     assertSays(
         answers(proven),
         "foo-0 error proven lost-abort-marker",
         "kafka2 foo-0 foo-0",
         "has-read",
-        "foo-0 kafka2 proven 1 lost-abort-marker");
+        "\"brokerId\": 2, \"certainty\": \"proven\", \"count\": 1, \"type\": \"abort\"");
   }
 
   private static String answers(Path documents) throws Exception {
     String queries =
-        (Files.readString(Path.of("docs/reference/json.md"))
-                + Files.readString(Path.of("docs/07-browsing.md")))
-            .lines()
-            .map(String::strip)
-            .filter(line -> line.startsWith("jq "))
+        Pattern.compile("(?m)^ *jq [^'\\n]*'[^']*'.*")
+            .matcher(
+                Files.readString(Path.of("docs/reference/json.md"))
+                    + Files.readString(Path.of("docs/07-browsing.md")))
+            .results()
+            .map(MatchResult::group)
             .collect(Collectors.joining("\n"));
     Process shell =
         new ProcessBuilder("sh", "-ec", queries)

@@ -22,6 +22,10 @@ import org.logdiff.samples.Samples;
 record SamplePartition(Sample sample, JsonNode truth, String name) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  static SamplePartition of(Sample sample, String name) throws IOException {
+    return new SamplePartition(sample, JSON.readTree(sample.truthJson().toFile()), name);
+  }
+
   /** Those that have had transactions. */
   static List<SamplePartition> all() throws IOException {
     List<SamplePartition> all = new ArrayList<>();

@@ -58,10 +58,7 @@ public record AffectedTransaction(
       return Optional.empty();
     }
     Detail detail = finding.detail();
-    Lack marker =
-        detail.has(Fact.NEEDS_COMMIT)
-            ? Lack.COMMIT
-            : detail.has(Fact.NEEDS_ABORT) ? Lack.ABORT : row.lack();
+    Lack marker = Lack.of(finding);
     return Optional.of(
         new AffectedTransaction(
             finding.producerId(),

@@ -80,9 +80,13 @@ public record Detail(
     SERVED_AS_COMMITTED,
     /** The finding's replica has taken a later ABORT for the marker that it lacks. */
     SERVED_AS_ABORTED,
-    /** The marker that a replica can no longer fetch is proven to be a COMMIT. */
+    /**
+     * The committed records that the replica hides are obsolete, and no other replica serves them.
+     */
+    HIDES_ONLY_OBSOLETE_RECORDS,
+    /** The marker that a replica has yet to fetch is proven to be a COMMIT. */
     NEEDS_COMMIT,
-    /** The marker that a replica can no longer fetch is proven to be an ABORT. */
+    /** The marker that a replica has yet to fetch is proven to be an ABORT. */
     NEEDS_ABORT,
     /**
      * Only timestamps or a count of faults give the marker its type, so none is written by hand.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.report.Finding;
@@ -22,10 +23,31 @@ import org.logdiff.format.Bytes;
  * @param transactionalId of the marker's producer; null for a tombstone, or if unknown
  * @param keys those that a marker's transaction wrote or, if its records are gone, those that are
  *     wrong because of the loss; null for a tombstone, or if unknown
+ * @param decidedMs when the coordinator decided the outcome, by its clock; null if unknown
+ * @param firstLedMs when the replica first became the leader after its outage; null if the evidence
+ *     shows no such time
+ * @param indexEntries of each replica; empty unless some replica has an entry for the transaction
  */
 public record LossDetail(
-    Offsets possible, Period written, @JsonIgnore String transactionalId, @JsonIgnore Keys keys) {
-  public static final LossDetail NONE = new LossDetail(null, null, null, null);
+    Offsets possible,
+    Period written,
+    @JsonIgnore String transactionalId,
+    @JsonIgnore Keys keys,
+    @JsonIgnore Long decidedMs,
+    @JsonIgnore Long firstLedMs,
+    @JsonIgnore List<IndexEntry> indexEntries) {
+  public static final LossDetail NONE = new LossDetail(null, null, null, null, null, null, null);
+
+  public LossDetail {
+    indexEntries = indexEntries == null ? List.of() : indexEntries;
+  }
+
+  /**
+   * An entry of a replica's .txnindex files.
+   *
+   * @param aborted from the entry's first offset to its ABORT marker; null if no entry was found
+   */
+  public record IndexEntry(String replica, OffsetRange aborted) {}
 
   /**
    * Candidate offsets.
@@ -113,20 +135,43 @@ public record LossDetail(
   }
 
   public static LossDetail among(Candidates possible) {
-    return new LossDetail(Offsets.of(possible), null, null, null);
+    return new LossDetail(Offsets.of(possible), null, null, null, null, null, null);
   }
 
   public LossDetail writtenAt(TimelineEntry time) {
     long untilMs = Objects.requireNonNullElse(time.untilMs(), time.fromMs());
-    return new LossDetail(possible, new Period(time.fromMs(), untilMs), transactionalId, keys);
+    return new LossDetail(
+        possible,
+        new Period(time.fromMs(), untilMs),
+        transactionalId,
+        keys,
+        decidedMs,
+        firstLedMs,
+        indexEntries);
+  }
+
+  public LossDetail decidedAt(OptionalLong ms) {
+    return ms.isEmpty()
+        ? this
+        : new LossDetail(
+            possible, written, transactionalId, keys, ms.getAsLong(), firstLedMs, indexEntries);
+  }
+
+  public LossDetail firstLedAt(Long ms) {
+    return new LossDetail(possible, written, transactionalId, keys, decidedMs, ms, indexEntries);
+  }
+
+  public LossDetail withIndexEntries(List<IndexEntry> entries) {
+    return new LossDetail(possible, written, transactionalId, keys, decidedMs, firstLedMs, entries);
   }
 
   public LossDetail withTransactionalId(String id) {
-    return new LossDetail(possible, written, id, keys);
+    return new LossDetail(possible, written, id, keys, decidedMs, firstLedMs, indexEntries);
   }
 
   public LossDetail with(Keys others) {
-    return new LossDetail(possible, written, transactionalId, others);
+    return new LossDetail(
+        possible, written, transactionalId, others, decidedMs, firstLedMs, indexEntries);
   }
 
   /** Whether a finding's timeline has one outage, and no other outage can be the cause. */

@@ -101,8 +101,8 @@ public final class PartitionComparison implements AutoCloseable {
       scan.releaseKeys();
     }
     draft.setFindings(
-        new LostTransactions(evidence.context(), scan.coordinator())
-            .addedTo(draft.findings(), request, walk));
+        new LostTransactions(evidence, scan.coordinator())
+            .addedTo(draft.findings(), keys, request, walk));
     draft.setDifferingKeys(keys);
     beginnings.addTo(draft);
     tryAnswers(draft);

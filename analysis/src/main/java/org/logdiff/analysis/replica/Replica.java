@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,6 +12,7 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.AbortedTxn;
+import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -92,7 +94,24 @@ public record Replica(
   }
 
   /** An entry of a transaction index, and the file it is in. */
-  public record AbortedIn(Path file, AbortedTxn entry) {}
+  public record AbortedIn(Path file, int position, AbortedTxn entry) {
+    /** The entries of one file, each with its position in bytes. */
+    public static List<AbortedIn> allOf(Path file, TransactionIndex index) {
+      List<AbortedIn> all = new ArrayList<>();
+      int position = 0;
+      int skipped = 0;
+      for (AbortedTxn entry : index.entries()) {
+        while (skipped < index.unrecognised().size()
+            && index.unrecognised().get(skipped).position() == position) {
+          skipped++;
+          position += TransactionIndex.ENTRY_SIZE_BYTES;
+        }
+        all.add(new AbortedIn(file, position, entry));
+        position += TransactionIndex.ENTRY_SIZE_BYTES;
+      }
+      return all;
+    }
+  }
 
   /** The entries of its transaction indexes alone. */
   public List<AbortedTxn> abortedEntries() {

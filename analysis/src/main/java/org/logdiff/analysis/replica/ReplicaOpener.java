@@ -413,13 +413,8 @@ public final class ReplicaOpener {
                       file.path(), () -> PartitionDirectory.readTransactionIndex(view, file)))
           .ifPresent(
               index ->
-                  index
-                      .entries()
-                      .forEach(
-                          e ->
-                              entries.add(
-                                  new Replica.AbortedIn(
-                                      segment.transactionIndex().get().path(), e))));
+                  entries.addAll(
+                      Replica.AbortedIn.allOf(segment.transactionIndex().get().path(), index)));
     }
     return entries;
   }

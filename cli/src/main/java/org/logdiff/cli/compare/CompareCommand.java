@@ -34,7 +34,6 @@ import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.json.JsonSize;
 import org.logdiff.cli.compare.script.PlanScript;
 import org.logdiff.cli.compare.script.RemedyScript;
-import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.text.TextRenderer;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
@@ -540,12 +539,7 @@ public final class CompareCommand extends ConsoleCommand {
                 shown.report(),
                 remembered,
                 ExitStatus.of(shown.report()).code(),
-                out ->
-                    MarkdownSummary.write(
-                        new ComparisonSummary(shown).screen(null),
-                        shown.plan(),
-                        console.brokerNames(),
-                        out),
+                out -> MarkdownSummary.write(shown, null, console.brokerNames(), out),
                 out -> ComparisonJUnit.write(shown, console.brokerNames(), out))
             && allWritten
         ? ExitStatus.CLEAN

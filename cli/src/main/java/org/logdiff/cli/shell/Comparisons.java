@@ -109,11 +109,11 @@ final class Comparisons {
 
   /** The last comparison with its recipe. It is repeated if a file needs other details of it. */
   Map.Entry<ReportRecipe, Result<ComparisonReport>> detailed(
-      boolean hasValues, boolean isDrawn, Set<String> chosen) throws NotHere {
+      boolean hasValues, boolean isDrawn, boolean listsEachKey, Set<String> chosen) throws NotHere {
     Result<ComparisonReport> last = result();
     ReportRecipe recipe = session.recipe().orElseThrow();
     ComparisonRequest old = recipe.request();
-    if (((chosen.isEmpty() && (isDrawn || old.losses().storesFindings()))
+    if (((chosen.isEmpty() && (!listsEachKey || old.losses().storesFindings()))
             || last.report().partitions().stream()
                 .allMatch(each -> FurtherKeys.count(each.findings()) == each.findings().size()))
         && old.exhibitBytes() == hasValues
@@ -141,7 +141,9 @@ final class Comparisons {
                     .withBrokerNames(old.brokerNames())
                     .withExcludedTopics(old.excludedTopicGlobs())
                     .withLosses(
-                        old.losses().storingFindings(!isDrawn).settingApart(chosen, same -> same)));
+                        old.losses()
+                            .storingFindings(listsEachKey)
+                            .settingApart(chosen, same -> same)));
     return Map.entry(other, run(other));
   }
 

@@ -17,7 +17,6 @@ import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.json.SessionJson;
-import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
@@ -25,8 +24,10 @@ import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes what was found, seen and noted. */
@@ -39,8 +40,11 @@ import picocli.CommandLine.Parameters;
           + " can check. Keys and values are written as far as 'set' shows them."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "export FILE [FINDING...]")
+    customSynopsis = "export [--incident] FILE [FINDING...]")
 final class ExportCommand extends SessionCommand {
+  /** The evidence of so many findings takes about a megabyte. */
+  private static final int MANY_FINDINGS = 100;
+
   @Parameters(index = "0", paramLabel = "FILE", description = "Must be outside the log dirs.")
   private String file;
 
@@ -51,6 +55,11 @@ final class ExportCommand extends SessionCommand {
       paramLabel = "FINDING",
       description = "Only these findings, by number or id. Default: all of the last diff.")
   private List<String> chosen = new ArrayList<>();
+
+  @Option(
+      names = "--incident",
+      description = "Write the short incident document in JSON, with one entry for each loss.")
+  private boolean isIncident;
 
   private final LineRunner runner;
   private final List<String> unread = new ArrayList<>();
@@ -75,14 +84,20 @@ final class ExportCommand extends SessionCommand {
     String name = file.toLowerCase(Locale.ROOT);
     boolean isPage = name.endsWith(".html") || name.endsWith(".htm");
     boolean isSummary = name.endsWith(".md") || name.endsWith(".markdown");
+    if (isIncident && (isPage || isSummary)) {
+      return complain("the incident document is JSON; give a name such as incident.json");
+    }
+    boolean isEvidence = !isPage && !isSummary && !isIncident;
     Comparisons comparisons = new Comparisons(session());
     Set<String> fingerprints = new LinkedHashSet<>();
     for (String word : chosen) {
       comparisons.meantBy(word).forEach(each -> fingerprints.add(each.finding().fingerprint()));
     }
-    boolean hasValues = session().settings().showsValues() || session().wereValuesAskedFor();
+    boolean hasValues =
+        (isEvidence || isPage)
+            && (session().settings().showsValues() || session().wereValuesAskedFor());
     Map.Entry<ReportRecipe, Result<ComparisonReport>> whole =
-        comparisons.detailed(hasValues, isPage, fingerprints);
+        comparisons.detailed(hasValues, isPage, isEvidence, fingerprints);
     Result<ComparisonReport> result = Excerpt.of(whole.getValue(), List.copyOf(fingerprints));
     RunJson run = RunJson.since(session().start(), session().console().hostName());
     try {
@@ -105,15 +120,24 @@ final class ExportCommand extends SessionCommand {
             } else if (isSummary) {
               summary(result, notes, out);
             } else {
-              new JsonRenderer(
-                      runner.tool(),
-                      run,
-                      recipe(whole.getKey(), fingerprints)
-                          .json(session().view(), whole.getValue().report(), Redaction.NONE),
-                      KeyDisclosure.of(session().settings().showsKeys()),
-                      session().comparedNames())
-                  .listing(whole.getKey().request().listedFindings())
-                  .render(result, seen(notes, hasValues), out);
+              JsonRenderer json =
+                  new JsonRenderer(
+                          runner.tool(),
+                          run,
+                          recipe(whole.getKey(), fingerprints)
+                              .json(session().view(), whole.getValue().report(), Redaction.NONE),
+                          KeyDisclosure.of(session().settings().showsKeys()),
+                          session().comparedNames())
+                      .listing(whole.getKey().request().listedFindings());
+              if (isIncident) {
+                json.renderIncident(
+                    result,
+                    SessionJson.of(
+                        List.of(), record.seen().size() + record.notKept(), record.marks(), notes),
+                    out);
+              } else {
+                json.render(result, seen(notes, hasValues), out);
+              }
             }
           });
     } catch (IOException e) {
@@ -122,7 +146,7 @@ final class ExportCommand extends SessionCommand {
     record.saved();
     unread.forEach(session().console()::complain);
     if (!output.isStandardOutput()) {
-      confirm(result.report(), notes.size(), isSummary, hasValues);
+      confirm(result.report(), notes.size(), isEvidence, hasValues);
     }
     return unread.isEmpty() ? DONE : NOT_DONE;
   }
@@ -149,7 +173,12 @@ final class ExportCommand extends SessionCommand {
       Result<ComparisonReport> result, List<SessionJson.Note> notes, Appendable out)
       throws IOException {
     MarkdownSummary.write(
-        new ComparisonSummary(result).screen(null), result.plan(), session().comparedNames(), out);
+        result,
+        session().settings().showsKeys()
+            ? new KeyLine(new Printable(true), session().settings().keys())
+            : null,
+        session().comparedNames(),
+        out);
     out.append(notes.isEmpty() ? "" : "\n**Notes of the author**\n\n");
     for (SessionJson.Note note : notes) {
       out.append("- " + code(note.origin()) + ": " + code(note.text()) + "\n");
@@ -167,7 +196,7 @@ final class ExportCommand extends SessionCommand {
   }
 
   /** Says whether the file holds the users' data, because it is meant to be passed on. */
-  private void confirm(ComparisonReport report, int notes, boolean isSummary, boolean hasValues) {
+  private void confirm(ComparisonReport report, int notes, boolean isEvidence, boolean hasValues) {
     long findings =
         report.partitions().stream().mapToLong(each -> FurtherKeys.count(each.findings())).sum();
     String data =
@@ -181,6 +210,9 @@ final class ExportCommand extends SessionCommand {
                     file,
                     Phrases.count(findings, "finding", "findings"),
                     Phrases.count(notes, "note", "notes"),
-                    isSummary ? "" : data));
+                    data));
+    if (isEvidence && findings > MANY_FINDINGS) {
+      session().say("For a ticket, 'export --incident FILE' writes a much smaller document.");
+    }
   }
 }

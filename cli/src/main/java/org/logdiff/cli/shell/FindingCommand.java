@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -54,7 +55,11 @@ final class FindingCommand extends ShowingCommand {
             session().paint(),
             session().printableForFindings(),
             session().settings().keys())
-        .render(numbered.finding());
+        .render(
+            new PlacedFinding(
+                numbered.partition(),
+                numbered.finding(),
+                session().result().orElseThrow().partition(numbered.partition()).assessment()));
   }
 
   /** The offset of the lost record if it is known, and otherwise the record that shows the loss. */

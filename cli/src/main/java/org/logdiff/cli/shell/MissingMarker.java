@@ -10,6 +10,7 @@ import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.cli.output.text.OutcomeWords;
 
 /**
  * A transaction marker that a replica has missed, by the comparison.
@@ -46,6 +47,7 @@ record MissingMarker(String replica, OffsetRange offsets, String sentence) {
                                 + numbered.number()
                                 + ": "
                                 + FindingCertainty.summaryOf(finding)
+                                + OutcomeWords.decision(finding)
                                 + ".")));
       }
     }

@@ -137,7 +137,9 @@ final class SessionDefaults {
   private static Optional<String> value(ParseResult parsed, String option) {
     // A method reference would keep picocli's class out of the archive of classes: see Program.
     OptionSpec matched = parsed.matchedOption(option);
-    return Optional.ofNullable(matched == null ? null : matched.getValue());
+    return matched != null && matched.<Object>getValue() instanceof String text
+        ? Optional.of(text)
+        : Optional.empty();
   }
 
   private List<String> settings(String command, ParseResult parsed) {

@@ -18,6 +18,7 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.browse.TransactionBatches;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.CoordinatorTransaction;
@@ -118,7 +119,21 @@ final class TransactionText {
       }
     }
     page.blank();
+    indexEntries();
+    page.blank();
     coordinator();
+  }
+
+  private void indexEntries() throws IOException, NotHere {
+    IndexEntriesText text = new IndexEntriesText(session, page, transaction.producerId());
+    if (transaction.data().isPresent()) {
+      text.render(transaction.data().get());
+    } else if (transaction.markerOffset().isPresent()) {
+      long marker = transaction.markerOffset().getAsLong();
+      text.render(new OffsetRange(marker, marker));
+    } else if (!findings.isEmpty()) {
+      text.render(findings.get(0).finding().detail().loss().indexEntries());
+    }
   }
 
   private boolean mayBeSeveral() {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "txn",
     description = {
-      "Shows a transaction on all replicas, and in its coordinator's log.",
+      "Shows a transaction in all logs, .txnindex files and its coordinator's log.",
       "After 'finding', it is the finding's transaction. Otherwise it is the transaction whose"
           + " data or marker is at the offset, on any replica."
     },

@@ -157,8 +157,14 @@ final class Differences {
       if (isOfThisBuild) { // a report of an earlier build lacks the later fields
         now.fieldNames().forEachRemaining(fields::add);
       }
-      if (!isOfThisBuild && isAmongTheCandidates(value.path("offset"), now)) {
+      if (!isOfThisBuild
+          && (isAmongTheCandidates(value.path("offset"), now) || hasFewerCandidates(value, now))) {
         fields.removeAll(List.of("offset", "candidateOffsets"));
+      }
+      if (!isOfThisBuild
+          && path.equals("/losses")
+          && includes(value.path("offsets"), now.path("offsets"))) {
+        fields.remove("offsets");
       }
       fields.forEach(field -> compare(path + "/" + field, then.member(field), now.path(field)));
     } else if (value.isArray() && now.isArray()) {
@@ -188,9 +194,38 @@ final class Differences {
                         && offset.asLong() <= range.path(1).asLong());
   }
 
+  /** Another build may have left more offsets open than this one. */
+  private static boolean hasFewerCandidates(JsonNode then, JsonNode now) {
+    JsonNode ranges = now.path("candidateOffsets");
+    return then.path("offset").isNull()
+        && !ranges.isEmpty()
+        && ranges
+            .valueStream()
+            .allMatch(
+                range ->
+                    then.path("candidateOffsets")
+                        .valueStream()
+                        .anyMatch(wider -> includes(wider, range)));
+  }
+
+  private static boolean includes(JsonNode wider, JsonNode range) {
+    return wider.isArray()
+        && range.isArray()
+        && wider.path(0).asLong() <= range.path(0).asLong()
+        && range.path(1).asLong() <= wider.path(1).asLong();
+  }
+
+  private static boolean isIndexEntry(Place exhibit) {
+    return exhibit.text("file").endsWith(".txnindex");
+  }
+
   private void compareInOrder(String path, Place then, JsonNode now) {
     List<Place> reported = claims(path, then);
     List<Place> today = claims(path, new Place("", now));
+    // Not every build cites the .txnindex entries of a lost marker.
+    if (!isOfThisBuild && reported.stream().noneMatch(Differences::isIndexEntry)) {
+      today = today.stream().filter(each -> !isIndexEntry(each)).toList();
+    }
     if (reported.size() == today.size()) {
       for (int i = 0; i < reported.size(); i++) {
         compare(path, reported.get(i), today.get(i).node());

@@ -19,8 +19,8 @@ import org.logdiff.format.privacy.Shown;
 /**
  * Where a tombstone was that nobody holds any more (docs/internals/semantics.md, section 6).
  *
- * <p>Candidates are the gaps above every record of the key, up to the end of the witness. They are
- * narrowed, in this order:
+ * <p>Candidates are the gaps above every record of the key and above the value's batch, up to the
+ * end of the witness. They are narrowed, in this order:
  *
  * <ol>
  *   <li>A {@code .log.deleted} segment that still has it: observed. Not if its producer's next end,
@@ -71,7 +71,8 @@ public record TombstonePlace(
    *
    * @param replica that still has the value
    * @param orphan the value's record
-   * @param above the highest offset at which any replica has a record of the key that counts
+   * @param above the highest offset at which any replica has a record of the key that counts, or
+   *     the last offset of the value's batch if that is higher
    * @param undecided offsets of tombstones of the key in transactions without a proven outcome
    * @param isCutOffUnclear whether the replica's last stop may be another than that of the outage
    * @param end offset up to which the witness, which lacks the key, holds the log; exclusive

@@ -17,11 +17,13 @@ import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.VanishedTransaction;
+import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Looks for the tombstone that would explain why the losers lack a value. */
 public final class TombstoneSearch {
@@ -190,14 +192,14 @@ public final class TombstoneSearch {
    * The tombstone that the gaps allow the holder to have missed, whatever the history of the ISR
    * says.
    */
-  public Optional<Tombstone.Fits> fittingGaps(Difference difference) {
+  public Optional<Tombstone.Fits> fittingGaps(Difference difference) throws IOException {
     return inGaps(difference)
         .filter(Tombstone.Fits.class::isInstance)
         .map(Tombstone.Fits.class::cast);
   }
 
   /** Empty if the logs have no offset at which the tombstone can have been. */
-  private Optional<Tombstone> inGaps(Difference difference) {
+  private Optional<Tombstone> inGaps(Difference difference) throws IOException {
     int loser = difference.key().witnessOf(difference.judgement());
     TombstonePlace place = place(difference, loser);
     if (place.candidates().isEmpty()) {
@@ -244,7 +246,7 @@ public final class TombstoneSearch {
         : Optional.empty();
   }
 
-  private TombstonePlace place(Difference difference, int loser) {
+  private TombstonePlace place(Difference difference, int loser) throws IOException {
     int holder = difference.holder();
     long offset = difference.offset();
     List<Long> unproven = unprovenTombstones(difference.key(), difference.judgement());
@@ -255,7 +257,7 @@ public final class TombstoneSearch {
     return TombstonePlace.find(
         context.replicas().get(holder),
         difference.value(),
-        unproven.isEmpty() ? highest(difference) : offset,
+        Math.max(endOfOwnBatch(difference), unproven.isEmpty() ? highest(difference) : offset),
         context.ranges().get(holder).end(),
         context.ranges().get(loser).end(),
         unproven,
@@ -288,6 +290,19 @@ public final class TombstoneSearch {
         .anyMatch(
             range ->
                 places.ranges().stream().anyMatch(gap -> range.mayHide(gap.first(), gap.last())));
+  }
+
+  /**
+   * A batch is replicated whole, and no cleaner removes a key's later record from it and keeps an
+   * earlier one. So the missed tombstone was not in the value's own batch.
+   */
+  private long endOfOwnBatch(Difference difference) throws IOException {
+    return new BatchLocator()
+        .holding(context.replicas().get(difference.holder()), difference.offset())
+        .map(BatchLocator.Located::header)
+        .filter(batch -> batch.baseOffset() == difference.value().batchBaseOffset())
+        .map(RecordBatchHeader::lastOffset)
+        .orElse(difference.offset());
   }
 
   private long highest(Difference difference) {

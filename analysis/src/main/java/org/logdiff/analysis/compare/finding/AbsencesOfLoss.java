@@ -149,9 +149,24 @@ public final class AbsencesOfLoss {
     if (!finding.timeline().isEmpty()) {
       detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
     }
+    if (!inOrder.isEmpty() && inOrder.get(0).isOver()) {
+      detail = detail.with(detail.loss().firstLedAt(firstElectionAfter(inOrder.get(0), r)));
+    }
     return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding)
         .with(timeline, exhibits)
         .withDetail(detail);
+  }
+
+  /** Null if the replica has not led since, or a metadata snapshot hides when it began to. */
+  private Long firstElectionAfter(ClusterWord.Absence absence, int r) {
+    int node = context.replicas().get(r).nodeId().orElseThrow();
+    return context.cluster().leadership().past().stream()
+        .filter(event -> event.timestampMs() >= absence.untilMs())
+        .takeWhile(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
+        .filter(event -> event.leader() == node)
+        .findFirst()
+        .map(PartitionEvent::timestampMs)
+        .orElse(null);
   }
 
   /** Whether the loss can be from another absence than some. No assumed offset narrows that. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -208,7 +209,7 @@ public final class InheritedOpenFindings {
       Long offset,
       ReopenedTransaction reopened) {
     String of =
-        MarkerKinds.marker(kind)
+        MarkerKinds.marker(KindTable.of(kind).lack())
             + " for producer "
             + loss.open().producerId()
             + "'s transaction from offset "

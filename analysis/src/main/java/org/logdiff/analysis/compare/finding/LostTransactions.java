@@ -16,19 +16,26 @@ import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 
-/** Adds the transactional id and the keys of its transaction to each finding about a marker. */
+/**
+ * Adds the transactional id, the keys and the .txnindex entries of its transaction to each finding
+ * about a marker.
+ */
 public final class LostTransactions {
+  private final PartitionEvidence evidence;
   private final PartitionContext context;
   private final CoordinatorWord coordinator;
 
-  public LostTransactions(PartitionContext context, CoordinatorWord coordinator) {
-    this.context = context;
+  public LostTransactions(PartitionEvidence evidence, CoordinatorWord coordinator) {
+    this.evidence = evidence;
+    context = evidence.context();
     this.coordinator = coordinator;
   }
 
@@ -48,7 +55,8 @@ public final class LostTransactions {
                     : new LossDetail.Keys(keys.examples(), count, true, null)));
   }
 
-  public List<Finding> addedTo(List<Finding> examples, ScanRequest request, ParallelWalk walk)
+  public List<Finding> addedTo(
+      List<Finding> examples, DifferingKeys differing, ScanRequest request, ParallelWalk walk)
       throws IOException {
     Map<Boolean, List<Finding>> areOfMarker =
         examples.stream()
@@ -79,8 +87,14 @@ public final class LostTransactions {
                   request.progress().apply("reading the keys of transactions"));
       KeyProgress progress =
           new KeyProgress(request, "listing the lost markers", findings.size(), "findings");
+      CitedIndexEntries indexes = new CitedIndexEntries(context.replicas());
+      ObsoleteRecords obsolete = new ObsoleteRecords(evidence, examples, differing, reader);
       for (Finding each : findings) {
-        Finding named = hasProducer(each) ? each.withDetail(detail(each, keys)) : each;
+        Finding named = each;
+        if (hasProducer(each)) {
+          Finding cited = indexes.addedTo(each.withDetail(detail(each, keys)));
+          named = unreadData(each).map(data -> obsolete.notedIn(cited, data)).orElse(cited);
+        }
         complete.accept(
             listing.options().storesFindings() && findings.size() > listing.options().fewKeys()
                 ? listing.withExhibits().apply(named)

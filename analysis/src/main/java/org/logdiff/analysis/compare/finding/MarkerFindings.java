@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.CommonAssumptions;
@@ -180,6 +181,7 @@ public final class MarkerFindings {
     if (place.showsOpen() != null) {
       exhibits.snapshot(replica, place.showsOpen(), "shows the transaction open");
     }
+    Detail detail = detail(kind.kind(), part, loss.replica(), place);
     boolean isObserved = loss.row() == MarkerCase.I && loss.isExact();
     return new FindingBuilder(
             kind.kind(),
@@ -187,6 +189,7 @@ public final class MarkerFindings {
             replica.name(),
             summary(
                 kind.kind(),
+                detail,
                 replica.name(),
                 part,
                 place.assumptions().isEmpty() ? place.offset() : null))
@@ -205,7 +208,7 @@ public final class MarkerFindings {
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
-            detail(kind.kind(), part, loss.replica(), place)
+            detail
                 .with(Fact.MISSING_UNDER_EVERY_CAUSE, LostEnds.isProven(loss))
                 .with(Fact.MAY_BE_LOST_WITHOUT_LEADER, mayBeLostWithoutLeader(part))
                 .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
@@ -215,8 +218,20 @@ public final class MarkerFindings {
 
   private Detail detail(FindingKind kind, TransactionPart part, int replica, MarkerPlace place) {
     ProducerEvent.Kind own = transactions.ownOutcome(replica, part).orElse(null);
-    boolean isNeeded = kind == FindingKind.MARKER_GONE_BEFORE_CATCH_UP;
-    return Detail.of(LossDetail.among(place.possible()))
+    boolean isNeeded = KindMeaning.of(kind).isOfReplicaBehind();
+    boolean isAborted =
+        part.outcome() == Outcomes.Outcome.ABORTED
+            || decisions
+                .of(part)
+                .filter(each -> each.isSettled() && each.isProvenByOlderRecord())
+                .isPresent();
+    OptionalLong decidedMs =
+        kinds
+            .speaking(part)
+            .filter(each -> decisions.settled(part).equals(Optional.of(each.isCommit())))
+            .map(CoordinatorWord.Decision::decidedMs)
+            .orElse(OptionalLong.empty());
+    return Detail.of(LossDetail.among(place.possible()).decidedAt(decidedMs))
         .with(
             Fact.OUTCOME_IS_ONLY_LIKELY,
             isCommit(kind).isPresent()
@@ -225,7 +240,7 @@ public final class MarkerFindings {
         .with(Fact.SERVED_AS_COMMITTED, own == ProducerEvent.Kind.COMMIT)
         .with(Fact.SERVED_AS_ABORTED, own == ProducerEvent.Kind.ABORT)
         .with(Fact.NEEDS_COMMIT, isNeeded && part.outcome() == Outcomes.Outcome.COMMITTED)
-        .with(Fact.NEEDS_ABORT, isNeeded && part.outcome() == Outcomes.Outcome.ABORTED);
+        .with(Fact.NEEDS_ABORT, isNeeded && isAborted);
   }
 
   private boolean mayBeLostWithoutLeader(TransactionPart part) {
@@ -324,12 +339,17 @@ public final class MarkerFindings {
       }
       readings.addAll(kinds.tombstoneReadings(part, r, !isCommit));
     }
+    Detail detail = detail(kind, part, r, place);
     return new FindingBuilder(
             kind,
             context.fingerprint(kind, replica, null, part.firstOffset()),
             replica.name(),
             summary(
-                kind, replica.name(), part, place.assumptions().isEmpty() ? place.offset() : null))
+                kind,
+                detail,
+                replica.name(),
+                part,
+                place.assumptions().isEmpty() ? place.offset() : null))
         .aliases(context.aliases(kind, replica, part.firstOffset()))
         .assumedPlace(!place.assumptions().isEmpty())
         .records(dataOf(part))
@@ -343,13 +363,13 @@ public final class MarkerFindings {
         .readings(withSuspicions(readings, suspicions, kind, replica.name()))
         .picture(picture(part, null, place.candidates().ranges()))
         .timeline(part.decision().map(Timeline::ofDecision).orElse(List.of()))
-        .detail(detail(kind, part, r, place))
+        .detail(detail)
         .build();
   }
 
   private static String summary(
-      FindingKind kind, String replica, TransactionPart part, Long offset) {
-    String marker = MarkerKinds.marker(kind);
+      FindingKind kind, Detail detail, String replica, TransactionPart part, Long offset) {
+    String marker = MarkerKinds.marker(Lack.of(KindTable.of(kind), detail));
     String transaction =
         " for "
             + Offsets.named(new OffsetRange(part.firstOffset(), part.lastOffset()))

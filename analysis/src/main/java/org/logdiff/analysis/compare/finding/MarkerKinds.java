@@ -162,9 +162,8 @@ final class MarkerKinds {
         || (decision.agreesWithTimestamps() && !decision.isProvenByOlderRecord());
   }
 
-  /** What a finding of a kind calls the end that is missing. */
-  static String marker(FindingKind kind) {
-    Lack lack = KindTable.of(kind).lack();
+  /** What a finding calls the marker that is missing. */
+  static String marker(Lack lack) {
     return lack.isKnownMarker()
         ? "the " + lack + " marker"
         : "the transaction marker (COMMIT or ABORT)";

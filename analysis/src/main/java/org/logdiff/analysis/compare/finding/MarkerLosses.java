@@ -172,6 +172,7 @@ final class MarkerLosses {
         finding.candidateOffsets().isEmpty(),
         finding.producerId() == null,
         finding.detail().loss().written() == null,
+        finding.detail().loss().decidedMs() == null,
         finding.fault().records().stream()
             .anyMatch(each -> each.first() < context.lastStableOffsets()[replica]),
         finding.readings().stream()

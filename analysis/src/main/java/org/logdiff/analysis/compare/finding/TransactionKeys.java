@@ -5,11 +5,14 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KeyListDigest;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.SharedKeys;
@@ -101,6 +104,24 @@ final class TransactionKeys implements AutoCloseable {
     return keys;
   }
 
+  /** The transactions that wrote any of some keys. After {@link #read}. */
+  Set<Data> havingAnyOf(Stream<Bytes> keys) {
+    MessageDigest sha256 = Fingerprint.digest("SHA-256");
+    Set<Data> found = new HashSet<>();
+    keys.forEach(
+        key -> {
+          KeyHash hash = hashOf(key.toArray(), 0, key.length(), sha256);
+          for (int row = hashes.firstAtOrAbove(hash.high());
+              row < hashes.size() && hashes.get(row, 0) == hash.high();
+              row++) {
+            if (hashes.get(row, 1) == hash.low()) {
+              found.add(transactions.get(hashes.getInt(row, 2)));
+            }
+          }
+        });
+    return found;
+  }
+
   /** Numbers the keys of several transactions, after the hashes were sorted. */
   private void findShared() {
     for (int first = 0, row = 1, number = 0; row <= hashes.size(); row++) {
@@ -178,22 +199,22 @@ final class TransactionKeys implements AutoCloseable {
           if (first.getOrDefault(index, List.of()).size() < LossDetail.Keys.MOST_EXAMPLES) {
             addExample(first, index, record.key().orElseThrow());
           }
-          KeyHash hash = hashOfKey(record);
+          KeyHash hash = hashOf(record.array(), record.keyAt(), record.keyLength(), sha256);
           synchronized (hashes) {
             hashes.addRow(hash.high(), hash.low(), index);
           }
         }
       }
     }
+  }
 
-    private KeyHash hashOfKey(RecordCursor record) {
-      if (!makesDigests) {
-        return KeyHash.of(record.array(), record.keyAt(), record.keyLength());
-      }
-      sha256.update(record.array(), record.keyAt(), record.keyLength());
-      ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
-      return new KeyHash(hash.getLong(), hash.getLong());
+  private KeyHash hashOf(byte[] bytes, int at, int length, MessageDigest sha256) {
+    if (!makesDigests) {
+      return KeyHash.of(bytes, at, length);
     }
+    sha256.update(bytes, at, length);
+    ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
+    return new KeyHash(hash.getLong(), hash.getLong());
   }
 
   @Override

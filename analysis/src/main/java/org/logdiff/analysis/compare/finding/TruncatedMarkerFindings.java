@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -92,7 +93,7 @@ record TruncatedMarkerFindings(
             "%s lacks %s for %s, producer %d, which was truncated in a change of leader"
                 .formatted(
                     replica.name(),
-                    MarkerKinds.marker(kind),
+                    MarkerKinds.marker(KindTable.of(kind).lack()),
                     Offsets.named(loss.offsets()),
                     loss.producerId()))
         .confidence(Confidence.INFERRED)

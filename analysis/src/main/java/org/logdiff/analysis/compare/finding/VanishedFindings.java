@@ -328,7 +328,7 @@ public final class VanishedFindings {
         .exhibits(exhibits.toList())
         .records(List.of(data))
         .assumedPlace(isFirstGapSingle)
-        .detail(detail(LossDetail.among(candidates), keys))
+        .detail(detail(LossDetail.among(candidates).decidedAt(decision.decidedMs()), keys))
         .timeline(Timeline.ofDecision(decision));
   }
 

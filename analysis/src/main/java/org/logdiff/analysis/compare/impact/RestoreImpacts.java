@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Effect;
@@ -160,7 +161,9 @@ final class RestoreImpacts {
         return seen.isCommitted() ? null : Fault.ABORTED_SERVED;
       }
       if (seen.kind() == Effect.Kind.DATA_HIDDEN && seen.isCommitted() != null) {
-        return seen.isCommitted() ? Fault.COMMITTED_MISSING : null;
+        return seen.isCommitted() && !finding.detail().has(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
+            ? Fault.COMMITTED_MISSING
+            : null;
       }
     }
     return Fault.OUTCOME_UNKNOWN;

@@ -134,11 +134,9 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                 .with(Fact.LACKS_COMMIT, Boolean.TRUE.equals(loss.isCommit()))
                 .with(Fact.LACKS_ABORT, Boolean.FALSE.equals(loss.isCommit()))
                 .with(
-                    new LossDetail(
-                        null,
-                        null,
-                        loss.transactionalId(),
-                        LossDetail.Keys.of(keys.stream(), keys.size() < MOST_KEYS)))
+                    LossDetail.NONE
+                        .withTransactionalId(loss.transactionalId())
+                        .with(LossDetail.Keys.of(keys.stream(), keys.size() < MOST_KEYS)))
                 .citing(loss.proof().citations()))
         .build();
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -13,11 +14,12 @@ import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.cli.compare.summary.Loss;
-import org.logdiff.cli.compare.summary.LossWords;
+import org.logdiff.cli.compare.summary.LossSheet;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.FindingWords;
+import org.logdiff.cli.output.text.IndexTable;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
@@ -56,11 +58,9 @@ final class FindingArticle {
     if (finding.key() != null) {
       html.element("p", "Key: " + keys.of(finding), "class", "key");
     }
-    if (placed.isLoss() && finding.key() == null) {
-      LossWords words = new LossWords(new Loss(List.of(placed)), keys);
-      for (String sentence : words.names()) {
-        html.element("p", sentence, "class", "key");
-      }
+    Optional<Loss> loss = Loss.ofOnly(placed);
+    if (loss.isPresent()) {
+      loss(loss.get());
     }
     list("What consumers see", "ul", EffectLines.of(finding));
     html.begin("details").element("summary", "Evidence and reasoning");
@@ -70,6 +70,28 @@ final class FindingArticle {
     exhibits(finding);
     html.end();
     html.endLine();
+  }
+
+  private void loss(Loss loss) throws IOException {
+    html.begin("dl", "class", "facts");
+    for (PartitionSummary.Fact fact : LossSheet.of(loss, keys)) {
+      fact(fact.label(), fact.text());
+    }
+    html.endLine();
+    Map<String, String> columns = IndexTable.columns(loss.indexEntries());
+    if (columns.isEmpty()) {
+      return;
+    }
+    html.element("h5", IndexTable.title(loss.first().finding().producerId()));
+    html.begin("table", "class", "picture").begin("thead").begin("tr");
+    for (String replica : columns.keySet()) {
+      html.element("th", replica);
+    }
+    html.end().end().begin("tbody").begin("tr");
+    for (String offsets : columns.values()) {
+      html.element("td", offsets);
+    }
+    html.end().end().endLine();
   }
 
   /** What a partition's findings mean together. */
@@ -118,7 +140,7 @@ final class FindingArticle {
     if (finding.hasAssumedPlace()) {
       fact("offset", "probably" + place(finding));
     }
-    fact("how sure", FindingWords.certainty(finding.confidence()));
+    fact("basis", FindingWords.certainty(finding.confidence()));
     fact("fingerprint", finding.fingerprint());
     html.endLine();
   }

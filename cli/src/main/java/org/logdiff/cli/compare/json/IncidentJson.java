@@ -41,6 +41,7 @@ public record IncidentJson(
     List<String> healthyPartitions,
     List<String> failures,
     List<NotExaminedJson> notExamined,
+    @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session,
     @JsonInclude(JsonInclude.Include.NON_NULL) StateSummaryJson state) {
   public static final String SCHEMA = "logdiff-incident/1";
 
@@ -97,6 +98,7 @@ public record IncidentJson(
       RunJson run,
       RequestJson request,
       KeyDisclosure keys,
+      SessionJson session,
       StateSummaryJson state) {
     ComparisonReport report = result.report();
     ComparisonSummary summary = new ComparisonSummary(result);
@@ -130,6 +132,7 @@ public record IncidentJson(
         byHealth.get(true).stream().map(PartitionReport::partition).toList(),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        session,
         state);
   }
 }

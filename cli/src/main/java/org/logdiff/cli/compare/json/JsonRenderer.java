@@ -82,8 +82,15 @@ public final class JsonRenderer {
       Result<ComparisonReport> result, Optional<ShownState> state, Writer out) throws IOException {
     JsonDocument.write(
         IncidentJson.of(
-            result, tool, run, request, keys, state.map(StateSummaryJson::of).orElse(null)),
+            result, tool, run, request, keys, null, state.map(StateSummaryJson::of).orElse(null)),
         brokerNames,
         out);
+  }
+
+  /** The same with what somebody has noted in a shell. */
+  public void renderIncident(Result<ComparisonReport> result, SessionJson session, Writer out)
+      throws IOException {
+    JsonDocument.write(
+        IncidentJson.of(result, tool, run, request, keys, session, null), brokerNames, out);
   }
 }

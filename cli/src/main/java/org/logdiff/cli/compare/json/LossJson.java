@@ -46,6 +46,7 @@ record LossJson(
     String fingerprint,
     @JsonInclude(JsonInclude.Include.NON_NULL) String lastingFingerprint,
     String summary,
+    @JsonInclude(JsonInclude.Include.NON_NULL) LossFactsJson facts,
     long count,
     @BrokerName String replica,
     @BrokerName List<String> wrong,
@@ -120,12 +121,7 @@ record LossJson(
       Assessment assessment,
       KeyDisclosure keys,
       Map<String, Integer> earlier) {
-    return FindingGroup.of(report.findings()).stream()
-        .flatMap(
-            group ->
-                group.first().key() != null || group.count() > SINGLE_ENTRIES
-                    ? Stream.of(group)
-                    : group.findings().stream().map(each -> new FindingGroup(List.of(each))))
+    return entries(report)
         .map(
             group -> {
               int alike =
@@ -134,6 +130,16 @@ record LossJson(
               return of(
                   group, report, assessment, keys, alike <= WITH_EXAMPLES ? FindingGroup.FEW : 0);
             });
+  }
+
+  /** The findings of each entry. */
+  static Stream<FindingGroup> entries(PartitionReport report) {
+    return FindingGroup.of(report.findings()).stream()
+        .flatMap(
+            group ->
+                group.first().key() != null || group.count() > SINGLE_ENTRIES
+                    ? Stream.of(group)
+                    : group.findings().stream().map(each -> new FindingGroup(List.of(each))));
   }
 
   private static LossJson of(
@@ -160,6 +166,7 @@ record LossJson(
         group.fingerprint(),
         lasting.equals(group.fingerprint()) ? null : lasting,
         group.summary(),
+        LossFactsJson.of(group, assessment, disclosure).orElse(null),
         group.count(),
         first.replica(),
         assessment.names(ReplicaState.WRONG),

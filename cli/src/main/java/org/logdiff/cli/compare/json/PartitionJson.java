@@ -54,7 +54,8 @@ record PartitionJson(
     DifferingKeysJson differingKeys,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StartJson.MetadataCopyJson> quorum,
     PlacementJson placement,
-    String consequence) {
+    String consequence,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LossFactsJson> losses) {
   /** The partition's assignment, leader and ISR, as last known. */
   record PlacementJson(List<Integer> replicas, Integer leader, List<Integer> isr, Long asOfMs) {
     static PlacementJson of(Placement placement) {
@@ -141,7 +142,10 @@ record PartitionJson(
             ListedFindings.first(report.background().differingKeys(), mostKeys), keys),
         report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(),
         PlacementJson.of(report.background().placement()),
-        new PartitionSummary(report, result).consequence().orElse(null));
+        new PartitionSummary(report, result).consequence().orElse(null),
+        LossJson.entries(report)
+            .flatMap(group -> LossFactsJson.of(group, result.assessment(), keys).stream())
+            .toList());
   }
 
   private static Optional<ReplicaEvidence> evidence(PartitionReport report, String replica) {

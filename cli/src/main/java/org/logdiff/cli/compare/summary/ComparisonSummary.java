@@ -120,10 +120,17 @@ public final class ComparisonSummary {
    * partitions.
    */
   public LossRows rows(KeyLine keys) {
+    return causes.sumsUpPartitions() ? LossRows.of(List.of(), false, keys) : gravestRows(keys);
+  }
+
+  /**
+   * The same for any number of partitions.
+   *
+   * @param keys null for rows that only count the keys
+   */
+  public LossRows gravestRows(KeyLine keys) {
     return LossRows.of(
-        causes.sumsUpPartitions()
-            ? List.of()
-            : Stream.concat(causes.lostOnAll().stream(), causes.losses().stream()).toList(),
+        Stream.concat(causes.lostOnAll().stream(), causes.losses().stream()).toList(),
         namesPartitions || unwell.size() > 1,
         keys);
   }

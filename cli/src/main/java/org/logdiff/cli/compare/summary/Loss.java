@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
-import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.LossDetail.Keys;
@@ -14,20 +16,39 @@ import org.logdiff.analysis.assess.LossDetail.Offsets;
 import org.logdiff.analysis.assess.LossDetail.Period;
 import org.logdiff.analysis.assess.MarkerKeyCount;
 import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.Symptom;
 
 /**
  * What one replica of one partition lacks: a tombstone, a transaction marker, or several of one
- * kind. The screen and the HTML page take a row's facts from here.
+ * kind. The screen, the shell, both JSON documents, the HTML page and the Markdown summary take the
+ * facts of a loss from here.
  *
  * @param findings the listed ones, which have the same partition, replica and kind; not empty
  */
 public record Loss(List<PlacedFinding> findings) {
   public Loss {
     findings = List.copyOf(findings);
+  }
+
+  /** Empty unless the findings are about tombstones or markers that a replica lacks. */
+  public static Optional<Loss> of(List<PlacedFinding> findings) {
+    PlacedFinding first = findings.get(0);
+    return first.isLoss() || first.finding().kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
+        ? Optional.of(new Loss(findings))
+        : Optional.empty();
+  }
+
+  /** Of one finding, without those that it is the example of. */
+  public static Optional<Loss> ofOnly(PlacedFinding placed) {
+    Finding alone = placed.finding().withDetail(placed.finding().detail().with(FurtherKeys.NONE));
+    return of(PlacedFinding.of(placed.partition(), List.of(alone), placed.assessment()));
   }
 
   /** A loss for each finding. */
@@ -50,7 +71,25 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** The most likely kind of the missing records. */
   public Lack kind() {
-    return KindTable.of(first().finding()).lack();
+    return all()
+        .map(Lack::of)
+        .reduce((one, other) -> one == other ? one : Lack.ANY_MARKER)
+        .orElseThrow();
+  }
+
+  /** Empty if it is unknown, or all replicas lack the marker. */
+  public Optional<Integer> brokerId() {
+    return first().replica().map(own -> own.broker().nodeId());
+  }
+
+  /** Whether it is this replica that lacks the records. */
+  public FindingCertainty certainty() {
+    return FindingCertainty.of(all().toList());
+  }
+
+  /** The first screen's words for this loss alone; empty for a mere warning. */
+  public Optional<String> howSure() {
+    return new Causes(findings).certainty();
   }
 
   /** Whether the files fit another kind too. The other facts hold for {@link #kind}. */
@@ -92,7 +131,19 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** When the missing records were probably written; empty unless that is known of each. */
   public Optional<Period> written() {
-    List<Period> periods = all().map(finding -> finding.detail().loss().written()).toList();
+    return span(all().map(finding -> finding.detail().loss().written()).toList());
+  }
+
+  /** When the coordinators decided the outcomes; empty unless that is known of each. */
+  public Optional<Period> decided() {
+    return span(
+        all()
+            .map(finding -> finding.detail().loss().decidedMs())
+            .map(ms -> ms == null ? null : new Period(ms, ms))
+            .toList());
+  }
+
+  private static Optional<Period> span(List<Period> periods) {
     return periods.stream().anyMatch(Objects::isNull)
         ? Optional.empty()
         : periods.stream()
@@ -162,7 +213,41 @@ public record Loss(List<PlacedFinding> findings) {
     return all().flatMap(finding -> Symptom.heldAt(finding).stream()).findFirst();
   }
 
-  private Stream<Finding> all() {
+  /** Whether the replica hides only records that the others have compacted away. */
+  public boolean hidesOnlyObsoleteRecords() {
+    return all().allMatch(each -> each.detail().has(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS));
+  }
+
+  public Present present() {
+    return Present.of(findings);
+  }
+
+  /** The partition's leader and ISR, as last known. */
+  public Placement placement() {
+    return first().assessment().placement();
+  }
+
+  /**
+   * Since when the replica has led without a break; empty if it does not lead, or that is unknown.
+   */
+  public Optional<Long> leaderSinceMs() {
+    return Optional.ofNullable(placement().leaderSinceMs()).filter(any -> first().isOnLeader());
+  }
+
+  /** When the replica first became the leader after its outage, as far as the evidence shows. */
+  public Optional<Long> firstLedMs() {
+    return all()
+        .map(each -> each.detail().loss().firstLedMs())
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Those of the first marker's transaction. */
+  public List<LossDetail.IndexEntry> indexEntries() {
+    return first().finding().detail().loss().indexEntries();
+  }
+
+  Stream<Finding> all() {
     return findings.stream().map(PlacedFinding::finding);
   }
 

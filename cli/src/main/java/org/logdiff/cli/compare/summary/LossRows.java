@@ -37,8 +37,8 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
    */
   public record OfReplica(String heading, List<Row> rows) {}
 
-  /** The missing records as a phrase, and their effect as sentences. */
-  public record Row(String missing, String effect, long count) {}
+  /** The missing records as a phrase, and their effect and whether it holds now as sentences. */
+  public record Row(String missing, String effect, String present, long count) {}
 
   /**
    * @param findings about tombstones and markers, the gravest first
@@ -65,7 +65,7 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
               words.heading() + (namesPartitions ? " in " + loss.partition() : ""),
               heading -> new OfReplica(heading, new ArrayList<>()))
           .rows()
-          .add(new Row(words.missing(), words.effect(), loss.count()));
+          .add(new Row(words.missing(), words.effect(), words.present(), loss.count()));
     }
     long others = losses.stream().skip(MOST_ROWS).mapToLong(Loss::count).sum();
     return new LossRows(List.copyOf(lists.values()), others, hidesKeys);

@@ -10,13 +10,18 @@ import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.OutcomeWords;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.Symptom;
+import org.logdiff.cli.output.text.Times;
 
 /** Puts a {@link Loss} into words: the records that are missing, and the effect of that. */
 public final class LossWords {
@@ -28,11 +33,15 @@ public final class LossWords {
 
   private final Optional<String> transactionalId;
 
+  /**
+   * @param keys null for words that have neither keys nor their hashes
+   */
   public LossWords(Loss loss, KeyLine keys) {
     this.loss = loss;
     this.keys = keys;
     lostKeys = loss.keys();
-    transactionalId = loss.transactionalId().map(keys::quoted);
+    transactionalId =
+        loss.transactionalId().map(keys == null ? new Printable(true)::quoted : keys::quoted);
   }
 
   /** The same for all losses of one list, as in {@code Missing on broker 2}. */
@@ -51,13 +60,17 @@ public final class LossWords {
     return (loss.isKindInDoubt() && !isProbable() ? "most likely " : "")
         + kind()
         + owner()
-        + place();
+        + place()
+        + decision();
   }
 
   /** Sentences. */
-  String effect() {
+  public String effect() {
     if (isOnAllReplicas()) {
-      return Phrases.capital(loss.first().finding().effects().get(0).statement())
+      return loss.first().finding().effects().stream()
+              .findFirst()
+              .map(effect -> Phrases.capital(effect.statement()))
+              .orElse("The effect is unknown")
           + (lostKeys.count() == 0 ? "." : " (" + keysInShort() + ").");
     }
     boolean isConditional =
@@ -76,21 +89,61 @@ public final class LossWords {
         : Phrases.capital(effect);
   }
 
-  /** The transactional id and the keys of a marker, as sentences for its proof. */
-  public List<String> names() {
-    return Stream.of(
-            transactionalId.map(id -> "The transactional id is " + id + "."), written(keyNames()))
-        .flatMap(Optional::stream)
-        .toList();
+  /** The hashes of a marker's keys, if {@link #effect} only counts them. */
+  Optional<String> hiddenKeys() {
+    return loss.kind().isMarker() && hidesKeys()
+        ? Optional.of(Words.and(keyList()))
+        : Optional.empty();
+  }
+
+  /** Whether consumers are affected now, and since when, in sentences. */
+  String present() {
+    Placement placement = loss.placement();
+    return (loss.present() == Present.PERHAPS_AFFECTED && !loss.first().isServedNow()
+            ? "The present effect is unknown"
+            : loss.present().words())
+        + (placement.asOfMs() == null ? "" : " (as of " + Times.readable(placement.asOfMs()) + ")")
+        + ". "
+        + leadership(placement)
+        + loss.firstLedMs()
+            .filter(ms -> !loss.leaderSinceMs().equals(Optional.of(ms)))
+            .map(
+                ms ->
+                    " After its outage, "
+                        + loss.replica()
+                        + " first became the leader at "
+                        + Times.readable(ms)
+                        + ".")
+            .orElse("");
+  }
+
+  private String leadership(Placement placement) {
+    if (!placement.isKnown()) {
+      return "The files do not show the leader.";
+    } else if (placement.isOffline()) {
+      return "The partition has no leader.";
+    }
+    String leader = "Broker " + placement.leader();
+    if (loss.first().isOnLeader()) {
+      return leader
+          + loss.leaderSinceMs()
+              .map(ms -> " has been the leader since " + Times.readable(ms) + ".")
+              .orElse(" is the leader.");
+    } else if (loss.first().isServedNow()) {
+      return "Consumers read " + loss.replica() + " as a follower.";
+    }
+    return leader
+        + " is the leader"
+        + (loss.first().assessment().unseen().includeLeader() ? ", and was not compared." : ".");
   }
 
   /** Whether {@code --show-keys} would show more. */
   boolean hidesKeys() {
-    return lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
+    return keys == null || lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
   }
 
   private boolean isProbable() {
-    return FindingCertainty.of(loss.first().finding()) != FindingCertainty.PROVEN;
+    return loss.certainty() != FindingCertainty.PROVEN;
   }
 
   private boolean isOnAllReplicas() {
@@ -118,7 +171,7 @@ public final class LossWords {
   /** The deleted key, or the producer of the transaction. */
   private String owner() {
     if (!loss.kind().isMarker()) {
-      return isOne() && !examples().isEmpty() ? " of key " + examples().get(0) : "";
+      return isOne() && keys != null && !examples().isEmpty() ? " of key " + examples().get(0) : "";
     }
     List<Long> producers = loss.producerIds();
     return transactionalId
@@ -149,6 +202,14 @@ public final class LossWords {
             .orElse("");
   }
 
+  private String decision() {
+    return isOne()
+        ? OutcomeWords.decision(loss.first().finding())
+        : loss.decided()
+            .map(times -> " (decided " + Times.readable(times.fromMs(), times.untilMs()) + ")")
+            .orElse("");
+  }
+
   private String effectOfTombstone() {
     return loss.replica()
         + (isBehind() ? " would keep the " : " still has the ")
@@ -159,6 +220,16 @@ public final class LossWords {
   }
 
   private String effectOfMarker() {
+    if (loss.hidesOnlyObsoleteRecords()) {
+      boolean isOneRecord = loss.records().orElseThrow().count() == 1;
+      return does("hide")
+          + (isOneRecord ? " the record" : " the records")
+          + records()
+          + " ("
+          + keysInShort()
+          + (isOneRecord ? "), which has" : "), which have")
+          + " been replaced or deleted since. Consumers get the same from each replica.";
+    }
     Symptom symptom = loss.symptom();
     boolean isOfOwnRecords =
         (symptom == Symptom.ABORTED_READ && loss.kind() == Lack.ABORT)
@@ -248,6 +319,11 @@ public final class LossWords {
   }
 
   private String keyNames() {
+    List<String> names = keyList();
+    return (names.size() == 1 ? "key " : "keys ") + Words.and(names);
+  }
+
+  private List<String> keyList() {
     // The count of the others takes the room of one example.
     List<String> names =
         new ArrayList<>(
@@ -263,12 +339,12 @@ public final class LossWords {
     } else if (!lostKeys.isCountExact()) {
       names.add("perhaps more");
     }
-    return (names.size() == 1 ? "key " : "keys ") + Words.and(names);
+    return names;
   }
 
   /** The {@link KeyLine} that also keeps the example keys of this loss apart. */
   KeyLine amongExamples() {
-    return keys.among(loss.partition(), lostKeys.examples(), exhibits());
+    return keys == null ? null : keys.among(loss.partition(), lostKeys.examples(), exhibits());
   }
 
   private List<String> examples() {

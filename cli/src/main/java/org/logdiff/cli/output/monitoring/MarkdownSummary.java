@@ -3,24 +3,36 @@ package org.logdiff.cli.output.monitoring;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.BrokerMentions;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.SummaryText;
 
-/** A comparison short enough for a chat or a ticket. It has no keys. */
+/** A comparison short enough for a chat or a ticket. */
 public final class MarkdownSummary {
   private static final int MOST_LINES = 10;
   private static final int MOST_FINGERPRINTS = 3;
 
   private MarkdownSummary() {}
 
-  public static void write(Summary summary, Plan plan, BrokerNames names, Appendable out)
+  /**
+   * @param keys null for a summary that has neither keys nor their hashes
+   */
+  public static void write(
+      Result<ComparisonReport> result, KeyLine keys, BrokerNames names, Appendable out)
       throws IOException {
+    ComparisonSummary comparison = new ComparisonSummary(result);
+    Summary summary = comparison.screen(null);
     BrokerMentions brokers = new BrokerMentions(names);
     String verdict = brokers.inProse(summary.verdict().replaceFirst("^Verdict: ", ""));
     out.append("**logdiff: " + text(verdict) + "**\n");
@@ -35,7 +47,8 @@ public final class MarkdownSummary {
       items(paragraph.points().stream().map(brokers::inProse).toList(), out);
     }
     out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));
-    List<Plan.Step> steps = plan.steps();
+    losses(comparison.gravestRows(keys), out);
+    List<Plan.Step> steps = result.plan().steps();
     if (!steps.isEmpty()) {
       out.append("\n**What to do** (logdiff --plan prints the checks and commands)\n\n");
     }
@@ -65,6 +78,19 @@ public final class MarkdownSummary {
               : "Fingerprints, for --known: " + Words.and(fingerprints));
       out.append("\n");
     }
+  }
+
+  private static void losses(LossRows losses, Appendable out) throws IOException {
+    for (LossRows.OfReplica own : losses.lists()) {
+      list(
+          text(own.heading()),
+          own.rows().stream()
+              .map(
+                  row -> Phrases.capital(row.missing()) + ". " + row.effect() + " " + row.present())
+              .toList(),
+          out);
+    }
+    out.append(losses.rest().map(words -> "\n" + text(words) + "\n").orElse(""));
   }
 
   public static void write(RunSummary summary, Appendable out) throws IOException {

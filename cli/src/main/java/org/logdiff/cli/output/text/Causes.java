@@ -112,7 +112,7 @@ public final class Causes {
       return "";
     }
     Cause first = causes.get(0);
-    Map<String, PartitionDifference.Present> onAll =
+    Map<String, Present> onAll =
         causes.stream()
             .filter(MarkersLostOnAll.class::isInstance)
             .map(MarkersLostOnAll.class::cast)
@@ -390,11 +390,19 @@ public final class Causes {
         : certainty();
   }
 
+  /** A finding that is certain by itself stays so beside an inferred one. */
   private String assumptions() {
-    Set<String> others =
+    List<PlacedFinding> grave =
         causes.stream()
             .filter(Causes::isGrave)
             .flatMap(cause -> cause.findings().stream())
+            .toList();
+    List<PlacedFinding> inferred =
+        grave.stream()
+            .filter(placed -> placed.finding().confidence() == Confidence.INFERRED)
+            .toList();
+    Set<String> others =
+        inferred.stream()
             .flatMap(placed -> CommonAssumptions.behind(placed.finding()))
             .collect(Collectors.toCollection(LinkedHashSet::new));
     int all = others.size();
@@ -410,7 +418,10 @@ public final class Causes {
           + (needsIndexes ? "or a .txnindex file " : "")
           + "is faulty";
     }
-    return "certain if "
+    List<String> where = PlacedFinding.partitions(inferred);
+    boolean isEverywhere =
+        where.isEmpty() || where.size() == PlacedFinding.partitions(grave).size();
+    return (isEverywhere ? "certain if " : answerFor(where) + " assumes that ")
         + others.iterator().next()
         + (all == 1
             ? ""

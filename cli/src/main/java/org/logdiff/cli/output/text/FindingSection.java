@@ -2,6 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.FindingCertainty;
@@ -30,16 +31,26 @@ public final class FindingSection {
   }
 
   public void render(Finding finding) throws IOException {
-    body(finding);
+    render(finding, Map.of());
+  }
+
+  /**
+   * @param loss labelled lines that take the place of the offset and the transaction's names
+   */
+  public void render(Finding finding, Map<String, String> loss) throws IOException {
+    body(finding, loss);
     page.blank();
     page.paragraph(2, "Fingerprint: " + finding.fingerprint());
   }
 
-  private void body(Finding finding) throws IOException {
+  private void body(Finding finding, Map<String, String> loss) throws IOException {
     page.blank();
     page.heading(0, Phrases.style(finding.severity()), title(finding));
     page.paragraph(2, FindingCertainty.summaryOf(finding));
-    if (finding.hasAssumedPlace()) {
+    for (Map.Entry<String, String> line : loss.entrySet()) {
+      page.spaced(2, line.getKey() + ": ", line.getValue());
+    }
+    if (loss.isEmpty() && finding.hasAssumedPlace()) {
       page.item(2, "Offset: ", "probably" + where(finding) + ", if the assumptions below hold");
     }
     if (finding.key() != null) {
@@ -48,6 +59,13 @@ public final class FindingSection {
     if (finding.producerId() != null) {
       page.paragraph(2, "Producer id: " + finding.producerId());
     }
+    if (loss.isEmpty()) {
+      transaction(finding);
+    }
+    proof(finding);
+  }
+
+  private void transaction(Finding finding) throws IOException {
     LossDetail loss = finding.detail().loss();
     if (loss.transactionalId() != null) {
       page.spaced(2, "Transactional id: ", keys.quoted(loss.transactionalId()));
@@ -63,6 +81,9 @@ public final class FindingSection {
           "Keys: ",
           String.join(", ", examples) + (loss.keys().count() > examples.size() ? " and more" : ""));
     }
+  }
+
+  private void proof(Finding finding) throws IOException {
     bullets("What consumers see", EffectLines.of(finding));
     timeline(finding.timeline());
     if (finding.picture() != null) {
@@ -94,7 +115,7 @@ public final class FindingSection {
             + (group.count() - FindingGroup.FEW)
             + " more: --all and --json list each. The proof of the first follows.");
     page.paragraph(2, "Fingerprint: " + Aliases.lasting(group));
-    body(group.first());
+    body(group.first(), Map.of());
   }
 
   public void renderBriefly(FindingGroup group) throws IOException {

@@ -16,7 +16,6 @@ import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
-import org.logdiff.cli.output.text.PartitionDifference.Present;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /**

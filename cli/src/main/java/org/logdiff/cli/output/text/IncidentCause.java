@@ -77,6 +77,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
                         ? ", at offset " + at.first()
                         : ", within offsets " + at.first() + "-" + at.last())
             .orElse("")
+        + OutcomeWords.decision(example.finding())
         + ".";
   }
 

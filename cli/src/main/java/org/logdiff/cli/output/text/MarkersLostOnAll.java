@@ -12,7 +12,6 @@ import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.cli.console.Paint;
-import org.logdiff.cli.output.text.PartitionDifference.Present;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The markers that all replicas have lost in a change of leader. */
@@ -46,19 +45,8 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
   /** By partition, whether consumers are affected now. */
   Map<String, Present> present() {
     Map<String, Present> all = new LinkedHashMap<>();
-    findings.forEach(each -> all.merge(each.partition(), present(each), Present::graver));
+    findings.forEach(each -> all.merge(each.partition(), Present.of(each), Present::graver));
     return all;
-  }
-
-  private static Present present(PlacedFinding placed) {
-    Symptom symptom = Symptom.of(placed.finding());
-    if (symptom == Symptom.NONE_SEEN || placed.assessment().placement().isOffline()) {
-      return Present.NOT_AFFECTED;
-    }
-    if (symptom == Symptom.WRONG_OUTCOME || symptom.isPast() || !isOnAll(placed)) {
-      return Present.PERHAPS_AFFECTED;
-    }
-    return Symptom.stuckAt(placed.finding()).isPresent() ? Present.STUCK : Present.AFFECTED;
   }
 
   private static List<String> serving(PlacedFinding placed) {
@@ -67,7 +55,7 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
         .toList();
   }
 
-  private static boolean isOnAll(PlacedFinding placed) {
+  static boolean isOnAll(PlacedFinding placed) {
     int serving = serving(placed).size();
     return placed.assessment() == null
         || serving == 0

@@ -26,7 +26,6 @@ import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.report.Words;
@@ -177,7 +176,7 @@ final class MissedRecords implements Cause {
     boolean isConditional = isOnlyProbable && gravest.isEffectOnlyProbable();
     if (gravest.isReadAsFollower() == FollowerReads.Answer.YES) {
       return Optional.of(
-          (isConditional ? "Probably happening now" : "Happening now")
+          Present.of(gravest).words()
               + FollowerLines.rack(gravest).map(" in rack "::concat).orElse("")
               + ", where "
               + broker
@@ -209,7 +208,7 @@ final class MissedRecords implements Cause {
     if (gravest.isOnLeader()) {
       int led = count(placed -> placed.isOnLeader() && Symptom.of(placed) == symptom);
       return Optional.of(
-          (gravest.isEffectOnlyProbable() ? "Probably happening now" : "Happening now")
+          Present.of(gravest).words()
               + (led < partitions.size()
                   ? " in " + Phrases.count(led, "partition", "partitions")
                   : "")
@@ -390,7 +389,7 @@ final class MissedRecords implements Cause {
         .map(PlacedFinding::finding)
         .sorted(Comparator.comparing(Finding::kind))
         .forEach(
-            each -> byName.merge(name(each.kind()), (long) FurtherKeys.count(each), Long::sum));
+            each -> byName.merge(name(Lack.of(each)), (long) FurtherKeys.count(each), Long::sum));
     List<String> counts = new ArrayList<>();
     byName.forEach(
         (name, count) ->
@@ -421,8 +420,8 @@ final class MissedRecords implements Cause {
     return KindTable.of(placed.finding().kind()).lack() == Lack.TOMBSTONE;
   }
 
-  private static String name(FindingKind kind) {
-    return switch (KindTable.of(kind).lack()) {
+  private static String name(Lack lack) {
+    return switch (lack) {
       case TOMBSTONE -> "tombstone";
       case ABORT -> "ABORT marker";
       case COMMIT -> "COMMIT marker";
@@ -700,9 +699,11 @@ final class MissedRecords implements Cause {
         .forEach(
             (symptom, alike) ->
                 points.add(
-                    (alike.stream().anyMatch(PlacedFinding::isEffectOnlyProbable)
-                            ? "Probably happening now"
-                            : "Happening now")
+                    alike.stream()
+                            .map(Present::of)
+                            .max(Comparator.naturalOrder())
+                            .orElseThrow()
+                            .words()
                         + (partitions.size() == 1
                             ? ""
                             : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))

@@ -15,7 +15,7 @@ import org.logdiff.analysis.report.TimelineEntry;
  * Says when one broker missed the records of some findings. People copy these times into incident
  * reports, so an outage stands alone only if no other can be the cause.
  */
-final class OutageTimes {
+public final class OutageTimes {
   private static final int OUTAGES_SHOWN = 3;
 
   /** Returns to ISRs within this time end one outage, if its beginning is unknown. */
@@ -59,7 +59,7 @@ final class OutageTimes {
   private OutageTimes() {}
 
   /** The words that follow "was out of the ISR"; empty if no finding has an outage. */
-  static Optional<String> of(List<Finding> findings) {
+  public static Optional<String> of(List<Finding> findings) {
     List<Span> spans = merged(findings.stream().flatMap(each -> spans(each).stream()).toList());
     if (spans.isEmpty()) {
       return Optional.empty();

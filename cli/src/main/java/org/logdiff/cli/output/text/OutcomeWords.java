@@ -5,6 +5,9 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
 
 /** An {@link AffectedTransaction} in the words that all views share. */
 public final class OutcomeWords {
@@ -46,5 +49,25 @@ public final class OutcomeWords {
           case OPEN -> " and keeps the transaction open";
           case UNKNOWN -> "";
         };
+  }
+
+  /**
+   * The coordinator's time, in parentheses to append to a range of offsets. Empty if the time is
+   * unknown, or the marker's offset is known.
+   */
+  public static String decision(Finding finding) {
+    Long decidedMs = finding.detail().loss().decidedMs();
+    if (decidedMs == null
+        || LossDetail.Offsets.possibleFor(finding)
+            .filter(all -> all.span().count() == 1)
+            .isPresent()) {
+      return "";
+    }
+    Lack type = Lack.of(finding);
+    return (finding.confidence() == Confidence.INFERRED ? " (probably " : " (")
+        + (type == Lack.COMMIT ? "committed" : type == Lack.ABORT ? "aborted" : "ended")
+        + " at "
+        + Times.readable(decidedMs)
+        + ")";
   }
 }

@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +11,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FollowerReads;
-import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.KindTable;
 
 /**
  * How the replicas of one partition differ. The counts follow from the records, and so hold under
@@ -39,19 +36,6 @@ record PartitionDifference(
   }
 
   record KeyDifference(List<String> brokers, Kind kind) {}
-
-  /** Whether consumers are affected now, from the surest yes to no. */
-  enum Present {
-    STUCK,
-    AFFECTED,
-    PROBABLY_AFFECTED,
-    PERHAPS_AFFECTED,
-    NOT_AFFECTED;
-
-    Present graver(Present other) {
-      return compareTo(other) <= 0 ? this : other;
-    }
-  }
 
   /**
    * @param findings of one partition
@@ -117,11 +101,6 @@ record PartitionDifference(
         offsets.size() > 1 ? Kind.OTHER_VALUE : usualOffset < 0 ? Kind.EXTRA : Kind.ABSENT);
   }
 
-  private static boolean isStuck(PlacedFinding placed) {
-    return KindMeaning.of(placed.finding()) == KindMeaning.MISSED
-        && Symptom.stuckAt(placed.finding()).isPresent();
-  }
-
   /** False if more keys differ than were counted. */
   boolean isCountExact() {
     return partition.facts().comparison().differingKeys().notListed() == 0;
@@ -136,40 +115,7 @@ record PartitionDifference(
   }
 
   Present present() {
-    return findings.stream().map(this::present).min(Comparator.naturalOrder()).orElseThrow();
-  }
-
-  private Present present(PlacedFinding placed) {
-    if (partition.unseen().includeLeader() && !placed.isServedNow()) {
-      return Present.PERHAPS_AFFECTED;
-    }
-    if (partition.placement().isOffline() || KindMeaning.of(placed.finding()).isOfReplicaBehind()) {
-      return Present.NOT_AFFECTED;
-    }
-    if (!placed.isLoss()) {
-      return Present.PERHAPS_AFFECTED;
-    }
-    if (Symptom.of(placed) == Symptom.NONE_SEEN) {
-      return Present.NOT_AFFECTED;
-    }
-    if (placed.isServedNow()) {
-      return isStuck(placed) ? Present.STUCK : whileServed(placed);
-    }
-    return isLeaderCompared() && placed.isReadAsFollower() == FollowerReads.Answer.NO
-        ? Present.NOT_AFFECTED
-        : Present.PERHAPS_AFFECTED;
-  }
-
-  /** A marker can be missing for certain, and the replica still have the right outcome. */
-  private Present whileServed(PlacedFinding placed) {
-    if (keyCounts.isEmpty() && Symptom.of(placed) == Symptom.WRONG_OUTCOME) {
-      return Present.PERHAPS_AFFECTED;
-    }
-    boolean isOutcomeOpen =
-        KindTable.of(placed.finding()).lack().isMarker() && partition.correct().isEmpty();
-    return isOutcomeOpen || placed.isEffectOnlyProbable()
-        ? Present.PROBABLY_AFFECTED
-        : Present.AFFECTED;
+    return Present.of(findings);
   }
 
   /** The end of the sentence that calls consumers perhaps affected. */
@@ -177,17 +123,12 @@ record PartitionDifference(
     if (!partition.placement().isKnown()) {
       return ", whose leaders are unknown";
     }
-    if (!isLeaderCompared()) {
+    if (!Present.isLeaderCompared(partition)) {
       return ", whose leaders were not compared";
     }
     return findings.stream()
             .allMatch(each -> each.isReadAsFollower() == FollowerReads.Answer.UNKNOWN)
         ? " (on followers, with client.rack)"
         : "";
-  }
-
-  private boolean isLeaderCompared() {
-    return partition.replicas().stream()
-        .anyMatch(each -> partition.placement().isLeader(each.broker()));
   }
 }

@@ -91,12 +91,12 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   }
 
   /** The finding's own replica; empty if it has none, or that was not assessed. */
-  Optional<AssessedReplica> replica() {
+  public Optional<AssessedReplica> replica() {
     return assessment == null ? Optional.empty() : assessment.replica(finding.replica());
   }
 
   /** False if that is not known. */
-  boolean isOnLeader() {
+  public boolean isOnLeader() {
     return replica().filter(own -> assessment.placement().isLeader(own.broker())).isPresent();
   }
 

@@ -38,7 +38,10 @@ public enum Symptom {
       "expired transactional ids are back", "expired transactional ids will be back"),
   OTHER_VALUES(
       "consumers get wrong values for some keys", "consumers will get wrong values for some keys"),
-  /** The marker that decides in place of the lost one has the same outcome, or no data is left. */
+  /**
+   * The marker that decides in place of the lost one has the same outcome, or no data is left that
+   * any replica would serve.
+   */
   NONE_SEEN("", "");
 
   private final String words;
@@ -93,6 +96,9 @@ public enum Symptom {
   public static Symptom of(Finding finding) {
     if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
       return KEYS_BACK;
+    }
+    if (finding.detail().has(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)) {
+      return NONE_SEEN;
     }
     Symptom gravest =
         seen(finding).map(Symptom::of).min(Comparator.naturalOrder()).orElse(NONE_SEEN);

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.diagnosis.cause;
 import static org.logdiff.analysis.compare.diagnosis.Support.ORDINARY;
 import static org.logdiff.analysis.compare.diagnosis.Support.POSSIBLE;
 
+import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.compare.diagnosis.Cause;
 import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
@@ -59,7 +60,7 @@ public record MissedTombstone(CauseEvidence evidence) implements Cause {
   }
 
   @Override
-  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) {
+  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) throws IOException {
     // One loser has lost the value anyway, so a tombstone in a longer log is a second event.
     for (int loser : none.longerLogs()) {
       evidence

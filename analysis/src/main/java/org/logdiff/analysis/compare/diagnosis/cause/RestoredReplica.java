@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.diagnosis.cause;
 
 import static org.logdiff.analysis.compare.diagnosis.Support.ORDINARY;
 
+import java.io.IOException;
 import org.logdiff.analysis.compare.diagnosis.Cause;
 import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
 import org.logdiff.analysis.compare.diagnosis.CauseWords;
@@ -44,7 +45,7 @@ import org.logdiff.analysis.report.LifeEvent;
 public record RestoredReplica(CauseEvidence evidence) implements Cause {
 
   @Override
-  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) {
+  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) throws IOException {
     Difference difference = inquiry.difference();
     if (!none.isDeletionRuledOut() || !difference.isKeyGone() || hasOtherExplanation(inquiry)) {
       return;

@@ -1,0 +1,92 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.cli.compare.summary.Loss;
+import org.logdiff.cli.compare.summary.LossWords;
+import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.KeyJson;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Times;
+
+/** A {@link Loss} as both JSON documents have it, with all that a ticket asks for. */
+record LossFactsJson(
+    String type,
+    boolean typeInDoubt,
+    long count,
+    Integer brokerId,
+    String certainty,
+    List<Long> offsets,
+    String transactionalId,
+    long keyCount,
+    boolean keyCountExact,
+    List<KeyJson> exampleKeys,
+    PeriodJson written,
+    PeriodJson decided,
+    ConsumersJson consumers,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IndexEntryJson> txnIndex) {
+
+  record PeriodJson(String from, String until) {
+    static PeriodJson of(LossDetail.Period period) {
+      return new PeriodJson(Times.of(period.fromMs()), Times.of(period.untilMs()));
+    }
+  }
+
+  record ConsumersJson(
+      String affectedNow, String effect, String leaderSince, String firstLeaderAt, String asOf) {
+    static ConsumersJson of(Loss loss) {
+      return new ConsumersJson(
+          switch (loss.present()) {
+            case STUCK, AFFECTED -> "yes";
+            case PROBABLY_AFFECTED -> "probably";
+            case PERHAPS_AFFECTED -> "unknown";
+            case NOT_AFFECTED -> "no";
+          },
+          new LossWords(loss, null).effect(),
+          loss.leaderSinceMs().map(Times::of).orElse(null),
+          loss.firstLedMs().map(Times::of).orElse(null),
+          Optional.ofNullable(loss.placement().asOfMs()).map(Times::of).orElse(null));
+    }
+  }
+
+  record IndexEntryJson(@BrokerName String replica, List<Long> offsets) {}
+
+  /** Empty unless the findings are about tombstones or markers that a replica lacks. */
+  static Optional<LossFactsJson> of(FindingGroup group, Assessment assessment, KeyDisclosure keys) {
+    return Loss.of(PlacedFinding.of(assessment.partition(), group.findings(), assessment))
+        .map(loss -> of(loss, keys));
+  }
+
+  private static LossFactsJson of(Loss loss, KeyDisclosure keys) {
+    LossDetail.Keys lost = loss.keys();
+    return new LossFactsJson(
+        loss.kind() == Lack.ANY_MARKER ? "marker" : Names.of(loss.kind()),
+        loss.isKindInDoubt(),
+        loss.count(),
+        loss.brokerId().orElse(null),
+        Names.of(loss.certainty()),
+        loss.offsets()
+            .filter(any -> loss.replica() != null)
+            .map(offsets -> Names.of(offsets.span()))
+            .orElse(null),
+        loss.transactionalId().orElse(null),
+        lost.count(),
+        lost.isCountExact(),
+        lost.examples().stream()
+            .map(key -> KeyJson.of(keys.inPartition(loss.partition(), key), keys))
+            .toList(),
+        loss.written().map(PeriodJson::of).orElse(null),
+        loss.decided().map(PeriodJson::of).orElse(null),
+        ConsumersJson.of(loss),
+        loss.indexEntries().stream()
+            .map(entry -> new IndexEntryJson(entry.replica(), Names.of(entry.aborted())))
+            .toList());
+  }
+}
