@@ -34,6 +34,7 @@ import org.logdiff.brokers.trial.TransactionTrial;
 import org.logdiff.brokers.trial.WatchTrial;
 import org.logdiff.brokers.trial.WholeQuorums;
 import org.logdiff.brokers.trial.WholeStarts;
+import org.logdiff.brokers.trial.WrongOutcomesTrial;
 
 /** Longer runs on clusters of their own, which check more than the records. */
 final class Trials {
@@ -71,6 +72,11 @@ final class Trials {
               "",
               "repairs three partitions by the commands that --plan prints",
               ShortRepairTrial::main),
+          new Trial(
+              "wrong-outcomes",
+              "",
+              "follows wrong plans, and gets the records back from their saves",
+              WrongOutcomesTrial::main),
           new Trial(
               "second-failure",
               "[3.9.1] [BROKER...] [@CHANGE...]",

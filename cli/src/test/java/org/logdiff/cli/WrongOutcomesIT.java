@@ -1,0 +1,21 @@
+package org.logdiff.cli;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.brokers.trial.WrongOutcomesTrial;
+import org.logdiff.samples.Effort;
+
+/** The trial {@code wrong-outcomes}, on two real brokers. The trial has the assertions. */
+@Tag(Effort.EXTERNAL)
+@Timeout(1200)
+class WrongOutcomesIT {
+  @Test
+  void thePrintedCommandsGetEveryCommittedRecordBack(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+    WrongOutcomesTrial.run(folder, Path.of("bin", "logdiff"));
+  }
+}
