@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.OldCluster.assertSays;
 
@@ -105,6 +106,16 @@ class TransactionSaveTest extends SaveFixture {
     assertSays("no record left", export(0, folder.resolve("b1"), "--transaction=bar-0:9:0"));
     export(0, folder.resolve("b1"), "--transaction=open", "--config=cleanup.policy=delete");
     assertEquals(List.of("bar-0.7-2.jsonl", "bar-0.8-3.jsonl"), files());
+  }
+
+  @Test
+  void aProducerSnapshotShowsWhatIsOpen() throws IOException {
+    Path broker = Samples.named("stuck-lso-aborted-gravestone-tv2-killed").broker("kafka2");
+
+    export(0, broker, "--transaction=open");
+
+    assertEquals(2, files().size());
+    assertFalse(offsets(files().get(0)).isEmpty());
   }
 
   @Test

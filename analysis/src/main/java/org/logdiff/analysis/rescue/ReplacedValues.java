@@ -90,7 +90,7 @@ final class ReplacedValues implements AutoCloseable {
         (given, latest) -> {
           long earlier = latest.offsetOf(record);
           if (earlier != LatestRecords.NONE) {
-            found.offsets.computeIfAbsent(given, none -> LongStream.builder()).add(earlier);
+            found.offsets.computeIfAbsent(given, none -> LongStream.builder()).accept(earlier);
           }
         });
   }

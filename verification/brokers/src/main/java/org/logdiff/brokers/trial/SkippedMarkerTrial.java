@@ -86,16 +86,12 @@ public final class SkippedMarkerTrial {
 
   private static void expectSaved(SkippedMarkers.Application application, Path backup)
       throws IOException {
-    String name =
-        application.partition()
-            + "\\.\\w+/"
-            + (application.isCommit() ? "hidden" : "served")
-            + "\\.jsonl";
+    String name = application.partition() + "\\.[\\d-]+\\.jsonl";
     try (Stream<Path> files = Files.walk(backup)) {
       List<String> lines =
           Files.readAllLines(
               files
-                  .filter(file -> backup.relativize(file).toString().matches(name))
+                  .filter(file -> file.getFileName().toString().matches(name))
                   .findAny()
                   .orElseThrow());
       expect(

@@ -215,12 +215,9 @@ public final class WrongOutcomesTrial implements AutoCloseable {
   }
 
   private void refuseBehindOpenTransaction() throws Exception {
-    Files.writeString(
-        work.resolve("impatient.properties"),
-        "default.api.timeout.ms=5000\nrequest.timeout.ms=5000\n");
     tools
         .start(
-            "logdiff explain --produce-program >Early.java; kafka-run-class.sh Early.java \"$BOOTSTRAP_SERVER\" impatient.properties \"$BACKUP_DIR\"/*/other-0.*")
+            "KAFKA_OPTS=-Dwait.seconds=0 kafka-run-class.sh ProduceRecords.java \"$BOOTSTRAP_SERVER\" /dev/null \"$BACKUP_DIR\"/*/other-0.*")
         .ends(1, "holds the last stable offset");
   }
 
@@ -241,7 +238,11 @@ public final class WrongOutcomesTrial implements AutoCloseable {
   private void runCommands(JsonNode instructions) throws Exception {
     for (JsonNode commands : instructions.findValues("commands")) {
       for (JsonNode command : commands) {
-        tools.run(command.asText());
+        // The program is printed only once, to save time.
+        if (!command.asText().endsWith(">ProduceRecords.java")
+            || Files.notExists(work.resolve("ProduceRecords.java"))) {
+          tools.run(command.asText());
+        }
       }
     }
   }
