@@ -9,7 +9,16 @@ import org.logdiff.format.batch.RecordCursor;
 final class LatestRecords implements AutoCloseable {
   static final long NONE = LatestOffsets.NONE;
 
-  private final LatestOffsets table = new LatestOffsets(new PagePool(Long.MAX_VALUE));
+  private final LatestOffsets table;
+
+  LatestRecords() {
+    this(PagePool.unlimited());
+  }
+
+  /** Tables that share a pool use the pages that one of them has outgrown. */
+  LatestRecords(PagePool pool) {
+    table = new LatestOffsets(pool);
+  }
 
   /** Told records that have a key. */
   interface Visitor {

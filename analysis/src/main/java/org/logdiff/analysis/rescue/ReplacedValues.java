@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordCursor;
@@ -23,7 +24,8 @@ import org.logdiff.format.batch.RecordCursor;
  * there.
  */
 final class ReplacedValues implements AutoCloseable {
-  private final LatestRecords keys = new LatestRecords();
+  private final PagePool pool = PagePool.unlimited();
+  private final LatestRecords keys = new LatestRecords(pool);
   private final Map<SavedTransaction, Found> transactions = new HashMap<>();
   private final Map<Long, NavigableMap<Long, Found>> byProducer = new HashMap<>();
   private final Set<KafkaUuid> topicIds = new HashSet<>();
@@ -59,7 +61,7 @@ final class ReplacedValues implements AutoCloseable {
     for (GivenReplica given : replicas) {
       // A broker that was down can still have an earlier topic of the same name.
       if (topicIds.isEmpty() || given.topicId().map(topicIds::contains).orElse(true)) {
-        committed.put(given, new LatestRecords());
+        committed.put(given, new LatestRecords(pool));
         logs.add(
             new ChosenRecords(
                 given, offset -> offset > lastOffset ? ChosenRecords.NONE : offset, batch -> true));
