@@ -2,6 +2,7 @@ package org.logdiff.cli.shell;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 final class AlignedBatches {
   private static final int FIRST_WINDOW = 32;
   private static final int LARGEST_WINDOW = 8192;
+  private static final int BYTES_DECODED_AT_ONCE = 256 << 10;
   static final Comparator<OffsetRange> IN_LOG_ORDER =
       Comparator.comparingLong(OffsetRange::first).thenComparingLong(OffsetRange::last);
 
@@ -46,10 +48,13 @@ final class AlignedBatches {
     CONFLICTING
   }
 
+  private record RecordsAhead(long lastOffset, NavigableMap<Long, Record> byOffset) {}
+
   private final List<LogSteps> logs;
   private final OffsetSpan offsets;
   private final Interruption interruption;
   private final Deque<Row> ready = new ArrayDeque<>();
+  private final Map<Integer, RecordsAhead> ahead = new HashMap<>();
   private int window = FIRST_WINDOW;
 
   /** All batches that begin at or below this offset have been read. */
@@ -116,11 +121,7 @@ final class AlignedBatches {
       Map<Long, Record> all = new HashMap<>();
       int fewest = Integer.MAX_VALUE;
       for (int i : row.batches().keySet()) {
-        List<Record> own =
-            logs.get(i).within(row.offsets().first(), row.offsets().last()).stream()
-                .filter(LogEntry::isRecord)
-                .map(entry -> ((Item.LogRecord) entry.item()).record())
-                .toList();
+        Collection<Record> own = records(i, row.offsets());
         for (Record record : own) {
           if (!all.computeIfAbsent(record.offset(), any -> record).equals(record)) {
             return Likeness.CONFLICTING;
@@ -131,6 +132,30 @@ final class AlignedBatches {
       isLacking |= fewest < all.size();
     }
     return isLacking ? Likeness.SOME_LACK_RECORDS : Likeness.SAME;
+  }
+
+  /** Each read of a log has a fixed cost, so the records of the next rows are decoded too. */
+  private Collection<Record> records(int replica, OffsetRange range) {
+    if (!ahead.containsKey(replica) || ahead.get(replica).lastOffset() < range.last()) {
+      long last = range.last();
+      long bytes = 0;
+      for (Row later : ready) {
+        Item.Batch batch = later.batches().get(replica);
+        bytes += batch == null ? 0 : batch.header().sizeBytes();
+        if (bytes > BYTES_DECODED_AT_ONCE) {
+          break;
+        }
+        last = Math.max(last, later.offsets().last());
+      }
+      NavigableMap<Long, Record> read = new TreeMap<>();
+      for (LogEntry entry : logs.get(replica).within(range.first(), last)) {
+        if (entry.item() instanceof Item.LogRecord found) {
+          read.put(entry.offset(), found.record());
+        }
+      }
+      ahead.put(replica, new RecordsAhead(last, read));
+    }
+    return ahead.get(replica).byOffset().subMap(range.first(), true, range.last(), true).values();
   }
 
   private static boolean varies(Row row, Function<RecordBatchHeader, Object> field) {
