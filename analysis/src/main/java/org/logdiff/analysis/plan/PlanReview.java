@@ -189,13 +189,14 @@ final class PlanReview {
   /** The save takes all partitions of a broker, so each broker needs it once. */
   private void saveLogTails() {
     List<Broker> saved = new ArrayList<>();
+    boolean areAllSaved = false;
     for (int i = 0; i < steps.size(); i++) {
       List<Action> starts =
           steps.get(i).actions().stream()
               .filter(action -> !Stake.LOG_TAILS.in(action).isEmpty())
               .toList();
       List<Broker> started = Operations.startedBy(starts);
-      if (starts.isEmpty() || (!started.isEmpty() && saved.containsAll(started))) {
+      if (starts.isEmpty() || areAllSaved || (!started.isEmpty() && saved.containsAll(started))) {
         continue;
       }
       List<LogTails> tails = tailsAtStake(starts.get(0), started, copiedUpTo(i));
@@ -207,6 +208,7 @@ final class PlanReview {
             isOfOne ? started.get(0) : null,
             tails.stream().map(each -> Target.of(each.partition(), List.of())).toList());
         saved.addAll(started);
+        areAllSaved = started.isEmpty();
       }
     }
   }

@@ -85,7 +85,9 @@ record LostOnAllWords(Subject subject) {
                 ? "Keep the transactional producers stopped until all brokers run and logdiff txns --open is clean; no order of starts is sure to keep all markers"
                 : "Bring up "
                     + String.join(", then ", order)
-                    + " before any other broker, so that each open transaction's partition has a leader in time")
+                    + (subject.isBrief()
+                        ? " before any other broker, so that no marker is skipped"
+                        : " before any other broker, so that each open transaction's partition has a leader in time"))
         .say(
             order.isEmpty()
                 ? "A coordinator can return before a partition of its transaction has a leader. The shorter that time is, the less likely is a loss. If other steps say when a broker may start, follow them."

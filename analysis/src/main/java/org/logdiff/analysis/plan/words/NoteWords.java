@@ -56,7 +56,7 @@ record NoteWords(Subject subject) {
       case COMMIT_OFFSETS_AGAIN -> new ContradictionWords(subject).commitOffsetsAgain();
       case USE_LAST_RELEASE ->
           note(
-              "Start " + broker + " with the Kafka release that has run last",
+              "Start " + broker + " with the Kafka release that ran last",
               "An older release cannot read newer metadata, and a broker cannot register while a feature is enabled that it lacks: kafka-features.sh describe lists them. Before an upgrade to 4.0, raise metadata.version to 3.3 or later with kafka-features.sh.",
               "After raising or lowering it, let the node run until it has written a new .checkpoint file in __cluster_metadata-0: within metadata.log.max.snapshot.interval.ms, an hour by default.");
       case MIGRATE_FIRST ->

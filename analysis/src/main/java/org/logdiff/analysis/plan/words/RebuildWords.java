@@ -86,7 +86,7 @@ record RebuildWords(Subject subject) {
           "Start "
               + Subject.together(started)
               + (subject.has(Provision.START_MAY_ELECT_UNSEEN)
-                  ? ", and make sure that " + Words.or(Subject.names(next)) + " leads "
+                  ? ", and let " + Words.or(Subject.names(next)) + " lead "
                   : subject.has(FOLLOWS_LIKELIEST_CAUSE)
                       ? (started.size() == 1
                           ? ", so that it leads "
@@ -393,9 +393,14 @@ record RebuildWords(Subject subject) {
             title()
                 + (subject.targets().size() == 1 && subject.has(Provision.BROKER_STILL_STOPPED)
                     ? ": move directory " + subject.partitions() + " away, then start " + broker
-                    : ": while it is stopped, move "
-                        + subject.one("that partition's directory", "those partitions' directories")
-                        + " out of the log dir, then start it")
+                    : subject.isBrief()
+                        ? ": stop it, move the "
+                            + subject.one("directory", "directories")
+                            + " away, then start it"
+                        : ": while it is stopped, move "
+                            + subject.one(
+                                "that partition's directory", "those partitions' directories")
+                            + " out of the log dir, then start it")
                 + subject.reservation())
         .say(new KeyRepairWords(subject).expiry())
         .say(

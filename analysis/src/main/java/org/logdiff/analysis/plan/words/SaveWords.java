@@ -8,7 +8,9 @@ import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.LogTails;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Note;
@@ -227,6 +229,10 @@ public record SaveWords(Subject subject) {
    * a marker alone is named only where its end is shown too.
    */
   static String lead(Plan.Step step, boolean isOnFirstScreen) {
+    ActionType type = step.actions().get(0).type();
+    if (isOnFirstScreen && (type instanceof FileAction || type instanceof ApplicationAction)) {
+      return ""; // such a step cannot be done without --plan, which begins with the save
+    }
     List<String> saved =
         step.precautions().stream()
             .flatMap(each -> nounOf(each.type()).stream())

@@ -33,7 +33,8 @@ record TransactionWords(Subject subject) {
         new AdviceBuilder(
                 "Abort the open transaction in "
                     + subject.namedPartitions()
-                    + ", only if it is open on all replicas; that discards its records")
+                    + ", only if it is open on all replicas"
+                    + (subject.isBrief() ? "" : "; that discards its records"))
             .say(
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                     + " If another replica has its marker, or none of its data, abort nothing.");
@@ -157,7 +158,9 @@ record TransactionWords(Subject subject) {
                 + " back into the ISR of "
                 + Subject.few(List.copyOf(byPartition.keySet()), "partitions")
                 + (isOne
-                    ? "; if it is down, check it with logdiff start, and start it"
+                    ? (subject.isBrief()
+                        ? "; if it is down, check it with logdiff start first"
+                        : "; if it is down, check it with logdiff start, and start it")
                     : "; check those that are down with logdiff start, and start them"))
         .say(
             "A transaction cannot end while its partition, or its partition of __transaction_state, has no leader or is below min.insync.replicas. "
