@@ -144,6 +144,8 @@ class RunningCopyLawTest {
                 .map(Action::type)
                 .takeWhile(type -> type != Note.CHECK_BROKERS_ARE_DOWN)
                 .filter(type -> type.effect() != ActionType.Effect.NONE)
+                // These only wait for a running transaction, or ask about it.
+                .filter(type -> type != Note.WAIT_FOR_TRANSACTION && type != Note.ASK_COORDINATOR)
                 .map(ActionType::name))
         .toList();
   }

@@ -168,7 +168,14 @@ class FeasiblePlanTest {
     }
     assertEquals(
         List.of(
-            "find-other-replicas", "find-outcome", "save-copies", "release-consumers", "compare"),
+            "find-other-replicas",
+            "save-open-records",
+            "pause-compaction",
+            "find-outcome",
+            "save-copies",
+            "release-consumers",
+            "compare",
+            "resume-compaction"),
         steps(broker(1).resolve("foo-0"), broker(2).resolve("foo-0")).stream()
             .filter(step -> !step.equals("start-in-order"))
             .toList());

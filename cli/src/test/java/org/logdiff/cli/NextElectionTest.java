@@ -170,7 +170,7 @@ class NextElectionTest {
     cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2).offline(1, 2, 2);
     Files.delete(cluster.broker(2).resolve("foo-1/partition.metadata"));
     JsonNode answer = start(2);
-    assertSays("Copy foo-1 on each broker before any broker starts", answer);
+    assertSays("Copy foo-0 and foo-1 on each broker before any broker starts", answer);
     List<String> steps = answer.findValuesAsText("type");
     assertTrue(steps.indexOf("copy-before-election") < steps.indexOf("elect-complete-replica"));
   }

@@ -47,6 +47,8 @@ class QuestionInPlanTest {
     assertTrue(question < types(asking).indexOf("write-for-consumers"));
     assertTrue(
         asking.subList(0, question).stream()
+            // A start is needed under every answer.
+            .filter(each -> !each.at("/type").asText().matches("move-leadership|catch-up"))
             .noneMatch(each -> each.at("/effect").asText().equals("destroys")));
     assertTrue(types(asking).stream().noneMatch(type -> type.startsWith("choose-")));
 

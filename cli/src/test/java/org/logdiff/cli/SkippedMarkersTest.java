@@ -141,6 +141,7 @@ class SkippedMarkersTest {
     JsonNode plan = JsonRun.of(words("compare", SAMPLE.brokers())).path("plan");
     assertEquals(
         List.of(
+            "save-open-records",
             "hold-producer",
             "save-wrong-outcomes",
             "keep-committed-transaction",
@@ -156,7 +157,7 @@ class SkippedMarkersTest {
         plan.toString(),
         "abort --topic foo --partition 1 --start-offset 2",
         " foo 2 2",
-        "-p table-0 --isolation read_uncommitted --producer 4 --offsets 2..3");
+        "--transaction table-0:4:2..3");
   }
 
   @Test
@@ -400,13 +401,14 @@ class SkippedMarkersTest {
     for (String command : List.of("compare", "check", "txns")) {
       assertSays(text(command, brokers, "-p", "foo-2"), "Write the lost COMMIT marker in foo-2");
     }
-    assertSays(text("compare", brokers, "-p", "foo-1", "--plan"), "--with-deleted");
+    assertSays(text("compare", brokers, "-p", "foo-1", "--plan"), "--transaction foo-1:");
   }
 
   /** The edit is a DeleteRecords up to an offset, which leaves the batches in their segment. */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 6})
-  void deleteRecordsChangesNeitherTheLossNorItsFingerprint(int logStartOffset) throws IOException {
+  void deleteRecordsChangesNeitherTheLossNorItsFingerprint(int logStartOffset, @TempDir Path saved)
+      throws IOException {
     List<Path> brokers = without("log-start-offset-checkpoint");
     for (Path broker : brokers) {
       Files.writeString(
@@ -425,12 +427,11 @@ class SkippedMarkersTest {
         assertFalse(logStartOffset > 3 && text.contains("consumers get aborted"), text);
       }
     }
-    String export =
-        "-p table-0 --isolation read_uncommitted --with-deleted --producer 4 --offsets 2..3";
+    String export = "table-0:4:2..3";
     assertSays(
         JsonRun.of(words("compare", brokers, "-p", "table-0")).path("plan").toString(), export);
-    assertSays(
-        text("export", brokers.subList(0, 1), (Object[]) export.split(" ")), "order-2", "order-3");
+    text("export", brokers.subList(0, 1), "--transaction", export, "--out", saved + "/");
+    assertSays(Files.readString(saved.resolve("table-0.4-2.jsonl")), "order-2", "order-3");
   }
 
   /** Retention leaves the producer's next data, only its next marker, or nothing. */
@@ -575,8 +576,7 @@ class SkippedMarkersTest {
   void theRecordsAreSavedBeforeAnAbort() {
     String plan = text("compare", SAMPLE.brokers(), "-p", "foo-1", "--plan");
     assertTrue(
-        plan.matches(
-            ".*logdiff export .*--producer \\d+ --offsets 2\\.\\. .*open.jsonl.* abort .*--start-offset 2.*"),
+        plan.matches(".*logdiff export .*--transaction foo-1:\\d+:2 .* abort .*--start-offset 2.*"),
         plan);
   }
 

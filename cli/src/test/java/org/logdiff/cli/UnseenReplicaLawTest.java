@@ -127,8 +127,7 @@ class UnseenReplicaLawTest {
   @Test
   void aProvenRepairStaysAndEndsWithAComparisonOfAllReplicas() {
     String text = without(Samples.named("lost-tombstone"), 3, "-p", "foo-0", "--plan");
-    assertTrue(
-        text.contains("Start brokers 1 and 3, and make sure that broker 1 leads foo-0"), text);
+    assertTrue(text.contains("Start brokers 1 and 3, and let broker 1 lead foo-0"), text);
     assertTrue(text.contains("Rebuild foo-0 on broker 2"), text);
     assertTrue(text.contains("OTHER_DIR... --require-all-replicas"), text);
   }

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.plan;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,7 +11,6 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.report.FindingKind;
 
 /**
  * The one pass over a finished plan. Before each step that can end a transaction or remove a
@@ -20,12 +18,6 @@ import org.logdiff.analysis.report.FindingKind;
  * does not ask what the diagnosis believes.
  */
 final class PlanReview {
-  /** The findings about a transaction that a coordinator may still end. */
-  private static final Set<FindingKind> OPEN =
-      EnumSet.of(
-          FindingKind.OPEN_ON_ALL_REPLICAS,
-          FindingKind.LONG_RUNNING_TRANSACTION,
-          FindingKind.HANGING_TRANSACTION);
 
   private final ReviewedSteps steps;
   private final List<Assessment> partitions;
@@ -109,7 +101,13 @@ final class PlanReview {
     if (ended.stream().map(Target::partition).allMatch(copiedUpTo(index)::contains)) {
       steps.addPrecaution(index, Note.SAVE_WRONG_OUTCOMES, null, ended);
     } else {
-      steps.add(afterWarnings(), Note.SAVE_WRONG_OUTCOMES, Phase.KEEP_STOPPED, ended);
+      // A producer's next marker comes sooner than the cleaner.
+      int hold = steps.first(step -> step.actions().get(0).type() == Note.HOLD_PRODUCER);
+      steps.add(
+          hold < index ? hold + 1 : afterWarnings(),
+          Note.SAVE_WRONG_OUTCOMES,
+          Phase.KEEP_STOPPED,
+          ended);
     }
   }
 
@@ -146,7 +144,8 @@ final class PlanReview {
                     partition.findings().stream()
                         .filter(
                             each ->
-                                (OPEN.contains(each.kind()) || each.detail().mayTimeOut())
+                                (each.detail().has(Detail.Fact.OUTCOME_WAS_SOUGHT)
+                                        || each.detail().mayTimeOut())
                                     && which.test(each.detail()))
                         .toList(),
                     partition.facts().command().open().stream()
