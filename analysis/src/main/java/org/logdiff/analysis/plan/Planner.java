@@ -291,7 +291,9 @@ public final class Planner {
   private Plan.Step rebuild(Action byReassignment) {
     Broker broker = byReassignment.broker();
     List<Action> ways = new ArrayList<>();
-    addAs(ways, byReassignment, REBUILD_ON_DISK, target -> true);
+    if (starts.staysStopped(broker) || byReassignment.has(Provision.BROKER_MAY_BE_STOPPED)) {
+      addAs(ways, byReassignment, REBUILD_ON_DISK, target -> true);
+    }
     if (starts.mayRun(broker)) {
       ways.add(starts.staysStopped(broker) ? 1 : 0, byReassignment);
       addAs(ways, byReassignment, WRITE_TOMBSTONES, Planner::isRepairedByTombstones);

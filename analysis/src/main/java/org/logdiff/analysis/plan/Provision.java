@@ -98,6 +98,7 @@ public enum Provision {
   /** The partition cannot get its next leader without a broker that a later step starts. */
   MOVE_AFTER_REPAIR(MOVE_LEADERSHIP),
   BROKER_STILL_STOPPED(ClusterAction.REBUILD_ON_DISK),
+  BROKER_MAY_BE_STOPPED(REBUILD_BY_REASSIGNMENT),
   LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
   /** Compaction resumes on a replica that was not compared too, so the last comparison needs it. */
   ADD_UNSEEN_REPLICAS(COMPARE),
@@ -376,6 +377,7 @@ public enum Provision {
               electsOnly(target, action.leftStopped())
                   || target.leaders().awaited().stream()
                       .anyMatch(next -> action.leftStopped().contains(next.broker()));
+      case BROKER_MAY_BE_STOPPED -> target -> !target.assessment().isRunning(target.replica());
       case BROKER_STILL_STOPPED ->
           partition(
               each ->

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 
@@ -49,7 +50,10 @@ final class PreconditionWords {
           "the ISR has at least min.insync.replicas members without " + broker + minIsr(subject);
       case BROKER_RUNS ->
           broker
-              + " is running (if it is stopped, check it with logdiff start before you start it)";
+              + " is running"
+              + (subject.has(Provision.BROKER_MAY_BE_STOPPED)
+                  ? " (if it is stopped, check it with logdiff start before you start it)"
+                  : "");
       case DIRECTORY_DROPPED ->
           broker + " no longer has " + subject.one("the directory", "any of the directories");
       case BROKER_STOPPED -> broker + " is stopped";
