@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.plan.Action;
@@ -82,7 +83,9 @@ public record SaveWords(Subject subject) {
     boolean isUrgent = !subject.action().isPrecaution();
     String title =
         isUrgent
-            ? "Save the open records of " + subject.partitions() + urgency(isHeldUp)
+            ? "Save the open records of "
+                + subject.partitions(each -> each.details().anyMatch(Detail::mayTimeOut))
+                + urgency(isHeldUp)
             : "Save the open records";
     return exporting(
             title,
@@ -146,7 +149,7 @@ public record SaveWords(Subject subject) {
     }
     return advice
         .toUndo(
-            "Only if an ABORT has hidden committed records, produce them again. SAVED is the transaction's .jsonl file. First remove the lines of records that were never committed, or that the application sends again by itself.",
+            "Only if an ABORT has hidden committed records, produce them again. SAVED is the transaction's .jsonl file. First remove the lines of records that were never committed, or that the application sends again by itself. Join several files of one partition, the oldest first.",
             GET_PROGRAM,
             PRODUCE.and("\"${SAVED:?}\""))
         .toUndo(
@@ -183,8 +186,12 @@ public record SaveWords(Subject subject) {
             !subject.action().isPrecaution(),
             "These records were never committed, and are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
         .toUndo(
-            "Only if records are missing after the start, produce them again. SAVED is the partition's directory in the new folder. Records that the log still has are skipped.",
-            Command.of("logdiff export \"${SAVED:?}\"", "--skip-open", "--out tail.jsonl"),
+            "Only if records are missing after the start, produce them again. SAVED is the partition's directory in the new folder. Records that the log still has are skipped. If the export leaves out an open transaction that was committed, repeat it with --isolation read_uncommitted, --producer and --offsets.",
+            Command.of(
+                "logdiff export \"${SAVED:?}\"",
+                "--skip-open",
+                "--out tail.jsonl",
+                "|| [ $? != 2 ]"),
             GET_PROGRAM,
             PRODUCE.and("tail.jsonl"))
         .build();
