@@ -28,6 +28,14 @@ import org.logdiff.analysis.report.ComparisonReport;
  * replicas exist, and the lists of replicas are read from the printed commands.
  */
 final class SubsetCheck {
+  /** These can truncate a tail, which the plan saves, but they settle no difference. */
+  private static final Set<ActionType> STARTS =
+      Set.of(
+          ClusterAction.CATCH_UP,
+          ClusterAction.START_IN_ORDER,
+          ClusterAction.ELECT_COMPLETE_REPLICA,
+          ClusterAction.WIDEN_ISR);
+
   private static final Pattern LIST = Pattern.compile("\"replicas\":\\[([\\d,]+)]");
   private static final Set<ActionType> REQUESTS =
       Set.of(Note.GIVE_OTHER_REPLICAS, Note.FIND_OTHER_REPLICAS);
@@ -139,7 +147,9 @@ final class SubsetCheck {
       forbid(suffice && REQUESTS.contains(action.type()), "ASKS_WITHOUT_NEED", action);
       // Compaction resumes only after a comparison that finds nothing.
       boolean canLoseData =
-          action.type().effect() == ActionType.Effect.DESTROYS
+          (action.type().effect() == ActionType.Effect.DESTROYS
+                  && action.type() instanceof ClusterAction
+                  && !STARTS.contains(action.type()))
               && action.type() != ClusterAction.RESUME_COMPACTION;
       if (!suffice && (canLoseData || QUESTIONS.contains(action.type()))) {
         forbid(
