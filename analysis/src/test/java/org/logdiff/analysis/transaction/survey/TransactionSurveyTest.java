@@ -49,6 +49,7 @@ import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.OpenTransactionResults;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -139,6 +140,7 @@ class TransactionSurveyTest {
   /** The other steps are about the files that a written broker lacks. */
   private static List<ActionType> stepsAboutProducers(CheckReport report) {
     return Checkup.resultOf(report).plan().actions().stream()
+        .filter(action -> !action.isPrecaution())
         .filter(
             action ->
                 action.targets().stream()
@@ -155,8 +157,24 @@ class TransactionSurveyTest {
         .anyMatch(finding -> finding.kind() == FindingKind.HANGING_TRANSACTION);
   }
 
+  /**
+   * The steps that depend on the diagnosis. Each that can end a transaction must follow the save.
+   */
   private static List<ActionType> steps(Plan plan) {
-    return plan.actions().stream().map(Action::type).toList();
+    assertEquals(
+        List.of(),
+        plan.actions().stream()
+            .takeWhile(action -> action.type() != Note.SAVE_OPEN_RECORDS)
+            .filter(
+                action ->
+                    action.effect() == ActionType.Effect.DESTROYS
+                        && action.phase() != Phase.REBUILD)
+            .toList());
+    return plan.actions().stream()
+        .filter(action -> !action.isPrecaution())
+        .map(Action::type)
+        .filter(type -> type != ClusterAction.RESUME_COMPACTION)
+        .toList();
   }
 
   private Outlook assertOutlook(Reason reason, List<ActionType> steps, WrittenBroker... brokers)
@@ -883,15 +901,16 @@ class TransactionSurveyTest {
     WrittenBroker broker = begun(0).data(OTHER, 0, 12, 1).data(0, 13);
     Action save =
         OpenTransactionResults.of(EvidenceView.shared(), survey(broker)).plan().actions().get(0);
-    assertEquals(Map.of(PRODUCER, 0L), save.targets().get(0).startOffsetsByProducer());
-    assertTrue(PlanWords.of(save).toString().contains("--producer 7 --offsets 0.."));
+    assertEquals(Map.of(PRODUCER, 0L, OTHER, 2L), save.targets().get(0).startOffsetsByProducer());
+    assertTrue(
+        PlanWords.of(save).toString().contains("--transaction foo-0:7:0, --transaction foo-0:8:2"));
   }
 
   @Test
   void openRecordsBelowTheLogStartAreSavedToo() throws IOException {
     SurveyReport survey = survey(begun(0).deleteRecords().data(0, 13));
     Action save = OpenTransactionResults.of(EvidenceView.shared(), survey).plan().actions().get(0);
-    assertTrue(PlanWords.of(save).toString().contains("--with-deleted"));
+    assertTrue(PlanWords.of(save).toString().contains("--transaction foo-0:7:0"));
   }
 
   @Test
@@ -933,7 +952,7 @@ class TransactionSurveyTest {
             .goesOn(HOUR / 2);
     Action save = Comparison.resultOf(compare(broker)).plan().actions().get(0);
     assertEquals(Note.SAVE_OPEN_RECORDS, save.type());
-    assertEquals(Map.of(PRODUCER, 2L), save.targets().get(0).startOffsetsByProducer());
+    assertEquals(Map.of(99L, 1L, PRODUCER, 2L), save.targets().get(0).startOffsetsByProducer());
   }
 
   @Test
@@ -1169,7 +1188,7 @@ class TransactionSurveyTest {
                 EvidenceView.shared(),
                 survey(begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().goesOn(HOUR)))
             .plan();
-    String words = PlanWords.of(plan.actions().get(0)).toString();
+    String words = PlanWords.of(plan.actions().get(1)).toString();
     assertTrue(words.contains("It writes the COMMIT marker by itself"), words);
     assertFalse(words.contains("by hand"), words);
   }
