@@ -31,6 +31,7 @@ final class ReplacedValues implements AutoCloseable {
   private final Set<KafkaUuid> topicIds = new HashSet<>();
   private final Map<GivenReplica, LatestRecords> committed = new LinkedHashMap<>();
   private final Map<GivenReplica, Outcomes> outcomes = new HashMap<>();
+  private final Map<Long, Long> openOffsets = new TreeMap<>();
   private long lastOffset = -1;
   private long longestSpan;
 
@@ -43,7 +44,9 @@ final class ReplacedValues implements AutoCloseable {
   /** Takes each record of each transaction, before {@link #search}. */
   void add(SavedTransaction transaction, ChosenRecords at) {
     if (at.record.hasKey()) {
-      keys.put(at.record);
+      if (keys.offsetOf(at.record) < at.record.offset()) {
+        keys.put(at.record);
+      }
       at.given.topicId().ifPresent(topicIds::add);
       Found found = transactions.computeIfAbsent(transaction, none -> new Found());
       byProducer
@@ -82,9 +85,31 @@ final class ReplacedValues implements AutoCloseable {
           .filter(found -> offset <= found.lastOffset)
           .forEach(found -> noteEarlier(at.record, found));
     }
-    if (offset >= at.given.segments().stored().logStartOffset() && isCommitted(at)) {
-      committed.get(at.given).put(at.record);
+    if (offset < at.given.segments().stored().logStartOffset()) {
+      return;
     }
+    Outcome outcome = outcomeOf(at);
+    if (outcome == Outcome.COMMITTED) {
+      committed.get(at.given).put(at.record);
+    } else if (outcome == Outcome.OPEN && offset < keys.offsetOf(at.record) && !isSaved(at)) {
+      openOffsets.putIfAbsent(at.batch().producerId(), offset);
+    }
+  }
+
+  private boolean isSaved(ChosenRecords at) {
+    long offset = at.record.offset();
+    NavigableMap<Long, Found> own = byProducer.get(at.batch().producerId());
+    return own != null
+        && own.subMap(offset - longestSpan, offset + 1).values().stream()
+            .anyMatch(found -> offset <= found.lastOffset);
+  }
+
+  /**
+   * After {@link #search}, by producer id, the first record that would be replaced, and whose own
+   * transaction is still open. That transaction may yet commit.
+   */
+  Map<Long, Long> stillOpen() {
+    return openOffsets;
   }
 
   private void noteEarlier(RecordCursor record, Found found) {
@@ -97,14 +122,14 @@ final class ReplacedValues implements AutoCloseable {
         });
   }
 
-  private boolean isCommitted(ChosenRecords at) throws IOException {
+  private Outcome outcomeOf(ChosenRecords at) throws IOException {
     if (!at.batch().isTransactional()) {
-      return true;
+      return Outcome.COMMITTED;
     }
     if (!outcomes.containsKey(at.given)) {
       outcomes.put(at.given, Outcomes.of(at.given));
     }
-    return outcomes.get(at.given).of(at.batch()) == Outcome.COMMITTED;
+    return outcomes.get(at.given).of(at.batch());
   }
 
   /** After {@link #search}, once for each transaction. Its own records are never among them. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -167,6 +168,10 @@ public final class TransactionSave {
                             + ", so a value that they hold is not among the replaced ones."));
         for (SavedTransaction each : transactions) {
           write(each, ".replaced.jsonl", replaced.of(each), at -> {});
+        }
+        for (Map.Entry<Long, Long> open : replaced.stillOpen().entrySet()) {
+          saveRecords(
+              SavedTransaction.from(partition, open.getKey(), open.getValue()), replicas, at -> {});
         }
       }
     } finally {
