@@ -56,7 +56,7 @@ public record LogTails(Assessment partition, List<Broker> started) {
                         each -> each.highWatermark() == null || offset < each.highWatermark()));
   }
 
-  private Stream<Finding> divergences() {
+  Stream<Finding> divergences() {
     return partition.allFindings().stream()
         .filter(
             each ->

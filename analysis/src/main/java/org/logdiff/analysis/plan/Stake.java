@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 
 /**
  * The data that a step can destroy if the diagnosis is wrong. It follows from what the step has the
@@ -88,6 +89,14 @@ enum Stake {
         : List.of();
   }
 
+  /** A replica that is stopped or has diverged joins the ISR only after a start. */
+  private static boolean impliesStart(Target target) {
+    Assessment partition = target.assessment();
+    return target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
+        && (partition.replicas().stream().anyMatch(partition::isAboutToStart)
+            || new LogTails(partition, List.of()).divergences().findAny().isPresent());
+  }
+
   /** Some steps have the instruction in question only with an operation or a provision. */
   private boolean isRaisedBy(Action action) {
     boolean isListed = types.contains(action.type());
@@ -95,6 +104,7 @@ enum Stake {
       case LOG_TAILS ->
           isListed
               || action.has(Provision.START_COORDINATORS)
+              || action.targets().stream().anyMatch(Stake::impliesStart)
               || action.operations().stream().anyMatch(Operation::starts);
       case GROUP_OFFSETS ->
           isListed

@@ -16,7 +16,9 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.plan.LogTails;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -107,7 +109,15 @@ final class StartFacts {
                     .collect(Collectors.toSet())));
   }
 
-  /** The partitions with findings. */
+  /** Without the ISR, no finding says that a short replica may be elected. */
+  private boolean needsLongerTail(PartitionFacts facts) {
+    return !facts.placement().isKnown()
+        && !facts.topic().equals(PartitionStart.METADATA_TOPIC)
+        && facts.replicas().stream().map(ReplicaSummary::logEndOffset).distinct().count() > 1
+        && new LogTails(Assessment.of(facts), started).lowestOffset().isPresent();
+  }
+
+  /** The partitions with findings, and those that a save of the tails has to name. */
   List<PartitionFacts> all() {
     return List.copyOf(byKey().values());
   }
@@ -115,7 +125,7 @@ final class StartFacts {
   private Map<String, PartitionFacts> byKey() {
     Map<String, PartitionFacts> all = new LinkedHashMap<>(ofOne);
     all.putAll(ofComparison);
-    all.values().removeIf(facts -> facts.findings().isEmpty());
+    all.values().removeIf(facts -> facts.findings().isEmpty() && !needsLongerTail(facts));
     all.replaceAll(
         (key, facts) ->
             forecasts.containsKey(facts.partition())
