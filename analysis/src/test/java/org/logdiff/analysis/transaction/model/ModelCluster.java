@@ -484,7 +484,7 @@ final class ModelCluster {
   }
 
   /** One broker at a time is down, so that no election is unclean. */
-  private void stop(int node) {
+  void stop(int node) {
     if (stoppedAt.isEmpty()) {
       tell("broker " + node + " stops");
       stoppedAt.put(node, now++);

@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.model;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -35,12 +36,24 @@ import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.format.internal.TransactionLogRecord;
 
 /** Writes what the model's brokers have at this moment, with Kafka's own classes. */
-record ModelFiles(ModelCluster cluster, Path root) {
+record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String CLUSTER_ID = "afnsffthQmKv3uQLiOjwqA";
 
   /** The node whose clock logdiff's fetches go by. */
   private static final int OWN_HOST = 4;
+
+  ModelFiles(ModelCluster cluster, Path root) {
+    this(cluster, root, false);
+  }
+
+  static String keyOf(Batch batch) {
+    return "k" + batch.at() % 5;
+  }
+
+  static String valueOf(Batch batch) {
+    return "v" + batch.at();
+  }
 
   Path logDir(int node) throws IOException {
     Path logDir = root.resolve("kafka" + node);
@@ -71,7 +84,7 @@ record ModelFiles(ModelCluster cluster, Path root) {
     return view;
   }
 
-  private static void segment(Path directory, View view, long from, long until) throws IOException {
+  private void segment(Path directory, View view, long from, long until) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (Batch batch : view.batches()) {
       if (from <= batch.offset() && batch.offset() < until) {
@@ -83,8 +96,14 @@ record ModelFiles(ModelCluster cluster, Path root) {
     Files.write(directory.resolve("%020d.timeindex".formatted(from)), new byte[0]);
   }
 
-  private static byte[] bytesOf(Batch batch) {
-    SimpleRecord record = new SimpleRecord(batch.timestampMs(), null, new byte[1]);
+  private byte[] bytesOf(Batch batch) {
+    SimpleRecord record =
+        isCompacted
+            ? new SimpleRecord(
+                batch.timestampMs(),
+                keyOf(batch).getBytes(StandardCharsets.UTF_8),
+                valueOf(batch).getBytes(StandardCharsets.UTF_8))
+            : new SimpleRecord(batch.timestampMs(), null, new byte[1]);
     byte[] bytes =
         switch (batch.kind()) {
           case STATE ->
@@ -208,6 +227,17 @@ record ModelFiles(ModelCluster cluster, Path root) {
                 .setName(MIN_ISR)
                 .setValue("1"),
             0);
+        if (isCompacted && topic.equals("foo")) {
+          log.metadata(
+              offset++,
+              ms,
+              new ConfigRecord()
+                  .setResourceType(ConfigResource.Type.TOPIC.id())
+                  .setResourceName(topic)
+                  .setName("cleanup.policy")
+                  .setValue("compact,delete"),
+              0);
+        }
       }
       log.metadata(
           offset++,
