@@ -56,6 +56,13 @@ class LargeLossTest {
   }
 
   @Test
+  void theShellSaysOfWhichLossAFindingIsAPart() {
+    OldCluster.assertSays(
+        run(0, "shell", cluster, "-c", "finding 1"),
+        "Part of: " + LOST + " tombstones, within offsets");
+  }
+
+  @Test
   void aSecondWrongBrokerWithOneLateKeyIsFoundWhateverTheLimits() throws IOException {
     append(3, 4 * LOST, "late");
     for (int node = 1; node <= 3; node++) {

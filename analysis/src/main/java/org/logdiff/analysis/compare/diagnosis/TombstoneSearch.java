@@ -246,7 +246,19 @@ public final class TombstoneSearch {
         : Optional.empty();
   }
 
+  /**
+   * Without the gaps in the value's own batch, unless the holder's log has no others. The place of
+   * a record in its batch is not in a key's signature, so it must not decide which causes fit.
+   */
   private TombstonePlace place(Difference difference, int loser) throws IOException {
+    long batchEnd = endOfOwnBatch(difference);
+    TombstonePlace narrow = place(difference, loser, batchEnd);
+    return narrow.within().isEmpty() && batchEnd > difference.offset()
+        ? place(difference, loser, difference.offset())
+        : narrow;
+  }
+
+  private TombstonePlace place(Difference difference, int loser, long above) {
     int holder = difference.holder();
     long offset = difference.offset();
     List<Long> unproven = unprovenTombstones(difference.key(), difference.judgement());
@@ -257,7 +269,7 @@ public final class TombstoneSearch {
     return TombstonePlace.find(
         context.replicas().get(holder),
         difference.value(),
-        Math.max(endOfOwnBatch(difference), unproven.isEmpty() ? highest(difference) : offset),
+        Math.max(above, unproven.isEmpty() ? highest(difference) : offset),
         context.ranges().get(holder).end(),
         context.ranges().get(loser).end(),
         unproven,

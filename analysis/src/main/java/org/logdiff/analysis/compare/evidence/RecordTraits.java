@@ -68,14 +68,13 @@ final class RecordTraits {
       UncontestedCommits uncontested,
       RecordGaps gaps,
       Outages outages,
-      int keys)
-      throws IOException {
+      int keys) {
     recentTransactions = new AnswersByBatch<>(keys, this::findTransaction);
     replicas = context.replicas();
     ranges = context.ranges();
     this.transactions = transactions;
     rangeBounds = ranges.stream().flatMapToLong(RecordTraits::bounds).sorted().distinct().toArray();
-    long[] events =
+    zoneBounds =
         Stream.of(
                 LongStream.of(rangeBounds),
                 LongStream.of(context.lastStableOffsets()),
@@ -84,37 +83,21 @@ final class RecordTraits {
                 outages.cleanableBounds(),
                 segmentsAround(rangeBounds))
             .flatMapToLong(each -> each)
+            .flatMap(
+                bound ->
+                    LongStream.concat(
+                        LongStream.of(bound),
+                        gaps.lastBelow(bound, GAPS_ASKED_FOR).stream()
+                            .mapToLong(OffsetRange::first)))
+            .sorted()
             .distinct()
             .toArray();
-    zoneBounds = withLastGaps(events, gaps);
     this.uncontested = uncontested;
     latestEnds = new SegmentEnd[replicas.size()];
     segmentEnds =
         replicas.stream()
             .map(replica -> new long[replica.segments().size()])
             .toArray(long[][]::new);
-  }
-
-  private long[] withLastGaps(long[] bounds, RecordGaps gaps) throws IOException {
-    LongStream.Builder all = LongStream.builder();
-    for (long bound : bounds) {
-      all.add(bound);
-      gaps.lastBelow(bound, GAPS_ASKED_FOR).forEach(gap -> all.add(gap.first()));
-      // A gap is no room for the tombstone of a value in the same batch.
-      for (OffsetRange last : gaps.lastBelow(bound, 1)) {
-        for (Replica replica : replicas) {
-          long offset = Math.min(last.last(), bound - 1);
-          if (replica.covers(offset)) {
-            locator
-                .holding(replica, offset)
-                .map(batch -> batch.header().baseOffset())
-                .filter(base -> base < last.first())
-                .ifPresent(all::add);
-          }
-        }
-      }
-    }
-    return all.build().sorted().distinct().toArray();
   }
 
   private static LongStream bounds(ReplicaRange range) {
