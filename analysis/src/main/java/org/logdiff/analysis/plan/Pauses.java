@@ -34,6 +34,16 @@ final class Pauses {
   }
 
   void addFor(List<Assessment> partitions) {
+    addPauses(partitions);
+    // No comparison shows that a marker has the wrong type, whatever the topic was paused for.
+    Set<String> marked = topicsOf(steps.targets(Stake.UNCOMPACTED_LOG));
+    steps.require(
+        RESUME_COMPACTION,
+        target -> marked.contains(target.assessment().topic()),
+        Precondition.OUTCOME_CONFIRMED);
+  }
+
+  private void addPauses(List<Assessment> partitions) {
     Set<String> planned = topicsOf(steps.targets(action -> action.type() == PAUSE_COMPACTION));
     List<Target> damaged = toPause(partitions.stream().filter(this::mayCleanerMeetDamage));
     List<Target> marked =

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 
@@ -97,6 +98,20 @@ final class ReviewedSteps {
     actions.add(new Action(type, phase, null, joined(all)));
     actions.sort(Comparator.comparing(action -> (ClusterAction) action.type()));
     steps.set(index, new Plan.Step(step.precautions(), actions, step.alternatives()));
+  }
+
+  /** Adds a precondition to some targets of all actions of a type. */
+  void require(ActionType type, Predicate<Target> which, Precondition check) {
+    UnaryOperator<Target> checked = each -> which.test(each) ? each.alsoRequiring(check) : each;
+    UnaryOperator<Action> changed =
+        each ->
+            each.type() == type ? each.only(each.targets().stream().map(checked).toList()) : each;
+    steps.replaceAll(
+        step ->
+            new Plan.Step(
+                step.precautions(),
+                step.actions().stream().map(changed).toList(),
+                step.alternatives()));
   }
 
   /** Takes all actions of a type out of the steps after one, and returns their targets. */

@@ -236,6 +236,10 @@ public record Target(
             .toList());
   }
 
+  Target alsoRequiring(Precondition check) {
+    return requiring(Stream.concat(preconditions.stream(), Stream.of(check)).distinct().toList());
+  }
+
   Target requiring(List<Precondition> others) {
     return new Target(assessment, replica, findings, openTransactions, files, others);
   }

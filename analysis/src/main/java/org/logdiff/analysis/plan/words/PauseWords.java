@@ -70,6 +70,9 @@ record PauseWords(Subject subject) {
 
   Advice resume() {
     return new AdviceBuilder("Resume compaction")
+        .sayIf(
+            subject.has(END_EARLIER_PAUSE),
+            "The earlier pause may protect any partition of its topic, so compare the whole topic with -t first. After a marker that was written by hand, also wait until the application's team confirms the result.")
         .say(
             subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
                 + " Then undo the pause. Where you have noted down other values, set those.",
@@ -88,7 +91,7 @@ record PauseWords(Subject subject) {
         : Optional.of(
             new Advice.Instruction(
                 stillPaused()
-                    + " Once all its replicas are in the ISR and consistent, end the pause with:",
+                    + " Once the whole topic (-t) is consistent and in sync, end the pause with:",
                 byLags(paused(), TOOLS::resumeCompaction)));
   }
 

@@ -470,7 +470,8 @@ public final class PlanScript {
           case RESUME_COMPACTION ->
               ofTopics(
                   action.preconditions().contains(Precondition.OUTCOME_CONFIRMED)
-                      ? "resume_after_marker"
+                      ? "resume_after_marker "
+                          + action.preconditions().contains(Precondition.COMPARISON_CLEAN)
                       : "resume_compaction",
                   action.targets(),
                   partition -> lags(partition.lagsBeforePause()));
@@ -542,7 +543,7 @@ public final class PlanScript {
                         Note.SAVE_OPEN_RECORDS,
                         Note.SAVE_WRONG_OUTCOMES)
                     .contains(action.type())
-            ? "remark"
+            ? shown(action.type())
             : "by_hand_while_paused";
     if (action.type() instanceof ClusterAction type) {
       function =
@@ -558,6 +559,13 @@ public final class PlanScript {
           };
     }
     return new Call(function, script.lines(PlanWords.of(action)));
+  }
+
+  /** The script must not end as if it had made a change that it has only shown. */
+  private static String shown(ActionType note) {
+    return note.effect() == ActionType.Effect.NONE || note == Note.KEEP_COMMITTED_TRANSACTION
+        ? "remark"
+        : "for_operator";
   }
 
   private static boolean canMove(Action action) {

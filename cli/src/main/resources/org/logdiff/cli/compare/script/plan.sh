@@ -10,6 +10,12 @@ for_owners() {
   printf ' %s' "$step" >>"$work/for-owners"
 }
 
+# For a change by hand on which none of the script's own steps waits.
+for_operator() {
+  remark
+  printf ' %s' "$step" >>"$work/for-operator"
+}
+
 # For a step whose result only a new comparison can use.
 for_next_round() {
   remark
@@ -46,8 +52,9 @@ marker_by_hand() {
       continue
     fi
     lso=$(awk '$6 ~ /^[0-9]+$/ { print $6 }' "$work/out" | sort -n | sed -n 1p)
-    ((${lso:-offset + 1} > offset)) ||
-      leave_out "this step for $topic-$partition, where an open transaction still holds the LSO at offset $lso. Look at it with logdiff txns, and run this again."
+    ((${lso:-offset + 1} <= offset)) || continue
+    leave_out "this step for $topic-$partition, where an open transaction still holds the LSO at offset $lso. Look at it with logdiff txns, and run this again."
+    say "$topic $partition" >>"$work/unmarked"
   done <"$work/rows"
 }
 
@@ -191,13 +198,37 @@ check_compared() {
 # Rows: TOPIC LAGS, where LAGS are those that the evidence shows before a pause.
 resume_compaction() {
   check_compared
+  check_other_partitions
   end_pause
 }
 
-# No comparison shows whether a marker that was written by hand has the right type.
+# A pause that no script has noted may protect any partition of its topic.
+check_other_partitions() {
+  local topic
+  while read -r topic _; do
+    if is_paused "$topic" && ! grep -qxF "$topic" "$state/paused"; then say "$topic"; fi
+  done <"$work/rows" >"$work/unexplained"
+  among "$work/unexplained" "$work/partitions" | except "$work/repaired" - >"$work/uncompared"
+  if [ ! -s "$work/uncompared" ]; then
+    return
+  elif ! "$acts"; then
+    say "It would first compare $(names "$work/uncompared"), which the pause may protect too."
+  elif ! has_logdiff || ! compare_replicas "$work/uncompared"; then
+    confirm "The pause may also protect $(names "$work/uncompared"), and the script could not show that those replicas are consistent. Does a comparison of fresh copies find them so?"
+  fi
+}
+
+# resume_after_marker NEEDS_COMPARISON. No comparison shows whether a marker that was written by hand
+# has the right type.
 resume_after_marker() {
+  [ ! -s "$work/unmarked" ] || stop "compaction stays paused until the marker is written in $(names "$work/unmarked")."
   confirm "Are all replicas in the ISR, and does the application's team confirm that consumers get the right records?"
-  end_pause
+  if "$1"; then
+    resume_compaction
+  else
+    end_pause
+    [ -e "$work/held-back" ] || mark_done compared # or a later run would pause the topics again
+  fi
 }
 
 end_pause() {
@@ -302,7 +333,7 @@ step() {
   status=$?
   set -e
   if ((status == 0)) && [ "$(<"$work/left-out")" = 0 ]; then
-    is_repeated "$1" || [[ $1 == remark || $1 == for_owners ]] ||
+    is_repeated "$1" || [[ $1 =~ ^(remark|for_owners|for_operator)$ ]] ||
       [[ -e $work/held-back && -s $work/rows ]] || mark_done "$step"
   elif ((status == 0)) || ! "$acts"; then
     left_out=1
@@ -311,8 +342,9 @@ step() {
   fi
 }
 
-# The cluster or an operator can undo these steps, and the owners can answer anew, so each run does them again.
-is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values|decide_keys|finish_keys)$ ]]; }
+# The cluster or an operator can undo these steps, producers can write more records, and the owners
+# can answer anew, so each run does them again.
+is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_transactions|save_disputed_values|decide_keys|finish_keys)$ ]]; }
 
 finish() {
   remove_fresh_copies
@@ -436,6 +468,8 @@ main() {
     ((left_out == 0)) || say 'Nothing was changed. A step above would stop, or be left out.'
     [ ! -s "$work/refusals" ] || awk '!seen[$0]++' "$work/refusals"
     ((left_out)) || say 'Nothing was changed. Add --execute to carry out the plan.'
+  elif ((left_out == 0)) && [ -s "$work/for-operator" ]; then
+    say "The plan is carried out only as far as the script can do that. These steps are left to you:$(cat "$work"/for-o*)."
   elif ((left_out == 0)) && [ -s "$work/for-owners" ]; then
     say "The plan is carried out on the cluster. The steps for the applications are still to be done:$(<"$work/for-owners")."
   elif ((left_out == 0)); then

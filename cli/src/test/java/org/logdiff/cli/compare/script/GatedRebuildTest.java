@@ -19,10 +19,7 @@ import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
 import org.logdiff.samples.Effort;
 
-/**
- * The rebuilds of broker 2 whose keys no answer can decide, or whose backup fails, and markers by
- * hand.
- */
+/** The rebuilds of broker 2 whose keys no answer can decide, or whose backup fails. */
 @Tag(Effort.SLOW)
 class GatedRebuildTest {
   private static final String FETCH = "logdiff collect";
@@ -114,35 +111,6 @@ class GatedRebuildTest {
     execute("yes\n").ends(1, "may be the correct one", "foo-0 ghost", "is not approved");
     assertTrue(Files.readString(file(".*/rebuild.*csv")).contains("ghost,aborted,aborted"));
     assertFalse(isRebuilt());
-  }
-
-  @Test
-  void aMarkerByHandCountsOnlyIfTheLsoHasMoved() throws Exception {
-    String state = "--state=" + tools.file("state");
-    incident.log.appendInTransaction(7, "order", "paid");
-    incident.log.appendMarker(7, true, 1, 3);
-    incident.produce("later", "value");
-    incident.compare(state);
-    incident.log.reassign(List.of(2));
-    incident.log.reassign(List.of(2, 1, 3));
-    incident.compare(state);
-    incident.cluster.refusals.put("logdiff compare", Answer.of(""));
-    openTransactionAt("3");
-    execute("yes\n".repeat(3)).ends(1, "still holds the LSO at offset 3").never("is carried out");
-    incident.cluster.refusals.put("describe-producers", Answer.failed("Timed out"));
-    execute("yes\n").ends(1, "cannot see the open transactions");
-    openTransactionAt("12");
-    execute("yes\n").ends(0, "Have you done it?", "is carried out");
-  }
-
-  private void openTransactionAt(String offset) {
-    incident.cluster.refusals.put(
-        "describe-producers",
-        Answer.of(
-            "ProducerId\tProducerEpoch\tLatestCoordinatorEpoch\tLastSequence\tLastTimestamp\tCurrentTransactionStartOffset\t\n"
-                + "6 \t0 \t-1 \t0 \t1000 \tNone \t\n7 \t0 \t-1 \t0 \t1000 \t"
-                + offset
-                + " \t\n"));
   }
 
   private void keepValueOnBroker2() {

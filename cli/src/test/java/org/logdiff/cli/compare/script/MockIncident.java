@@ -35,6 +35,7 @@ final class MockIncident implements AutoCloseable {
 
   final ModelCluster cluster = new ModelCluster();
   final StandIns tools;
+  final ProtocolMock.Topic topic;
   final ProtocolMock.Partition log;
   final NavigableSet<String> live = new TreeSet<>();
   final NavigableSet<String> deleted = new TreeSet<>();
@@ -59,7 +60,8 @@ final class MockIncident implements AutoCloseable {
 
   /** With an empty log. */
   MockIncident(Path directory) throws Exception {
-    log = brokers.createTopic("foo", 1, TOPIC_ID).partitions().get(0);
+    topic = brokers.createTopic("foo", 1, TOPIC_ID);
+    log = topic.partitions().get(0);
     ModelCluster.Topic foo = cluster.topic("foo");
     foo.id = TOPIC_ID;
     foo.leader = 1;
@@ -67,7 +69,7 @@ final class MockIncident implements AutoCloseable {
     cluster.logdiff = this::logdiff;
     cluster.leaders.topicId = TOPIC_ID;
     cluster.leaders.afterAppend =
-        (topic, message) ->
+        (name, message) ->
             append(
                 message.key(), message.value() == null ? null : new String(message.value(), UTF_8));
     cluster.edits.put(

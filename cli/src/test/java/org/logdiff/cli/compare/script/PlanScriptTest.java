@@ -434,6 +434,56 @@ class PlanScriptTest {
     execute().ends(0, "is carried out").never(QUESTION);
   }
 
+  @Test
+  void aPauseByHandStaysWhileAnotherPartitionOfItsTopicHasAnError() throws Exception {
+    foo.settings.putAll(CompactionPause.settings(Map.of()));
+    cluster.edit("kafka-topics", "(.*Partition: )0(.*\n)", "$0$11$2");
+    cluster.refusals.put("logdiff compare .*foo-1", Answer.failed("damaged-batch"));
+    execute().ends(1, "damaged-batch", "The pause may also protect foo-1");
+    assertTrue(foo.settings.containsKey(MIN_LAG));
+    cluster.refusals.clear();
+    execute().ends(0, "is carried out").never(QUESTION);
+    assertFalse(foo.settings.containsKey(MIN_LAG));
+  }
+
+  /** Nothing shows that the leader of bar has all batches of broker 2. */
+  @Test
+  void theLogTailsAreSavedBeforeAStart() throws Exception {
+    foo.leader = 1;
+    foo.isr.remove(2);
+    Placement placement =
+        new Placement(foo.replicas, List.of(1, 3), List.of(), 1, null, null, Set.of(), Map.of());
+    PartitionReport[] reports =
+        Stream.of(lostTombstone("foo"), Compared.of("bar", 9, 0, List.of(), id -> id != 2))
+            .map(each -> each.withBackground(each.background().withPlacement(placement)))
+            .toArray(PartitionReport[]::new);
+    write("script", Comparison.resultOf(Reports.of(reports)).plan());
+    Path logDir = Files.createDirectories(tools.file("the data"));
+    tools.environment.put("BROKER_LOG_DIR", logDir.toString());
+    String rebuild = "Is broker 2 stopped?";
+
+    Files.writeString(logDir.resolve("meta.properties"), "node.id=1\n");
+    execute().ends(1, "--tails", "Have you done it?").never(rebuild);
+    Files.writeString(logDir.resolve("meta.properties"), "node.id=2\n");
+    cluster.refusedOnce.put("logdiff export", Answer.failed("No space left"));
+    execute().ends(1, "No space left", "Save the rest by hand").never(rebuild);
+    execute().ends(1, "They are saved in", rebuild);
+    String export = "logdiff export " + logDir + " --tails --out ";
+    assertEquals(2, cluster.calls.stream().filter(call -> call.startsWith(export)).count());
+  }
+
+  @Test
+  void aChangeThatItCanOnlyShowIsNamedAtTheEndOfEachRun() throws Exception {
+    Finding finding =
+        Reports.finding(FindingKind.UNREACHABLE_LOG_END, Bytes.ofUtf8("K")).with(List.of());
+    write(
+        "script",
+        Comparison.resultOf(Reports.of(Compared.of("foo", 9, 0, List.of(finding)))).plan());
+    for (int run = 0; run < 2; run++) {
+      execute().ends(0, "These steps are left to you: 1.").never(QUESTION);
+    }
+  }
+
   private void writeForStoppedCluster() throws Exception {
     PartitionReport report = lostTombstone("foo");
     Placement offline =
