@@ -82,7 +82,7 @@ class MarkerLackedByAllTest {
     log.appendMarker(7, true);
     if (leavesEmptyBatch) {
       assertEquals(
-          List.of("save-copies", "check-later-marker", "compare"),
+          List.of("save-copies", "save-wrong-outcomes", "check-later-marker", "compare"),
           actions(expect(1, cluster.compare())));
       log.append("paid", "again");
       for (int node : List.of(1, 2, 3)) { // as their cleaners do
@@ -124,7 +124,7 @@ class MarkerLackedByAllTest {
             1,
             cluster.compare("--plan"),
             "add --plan and follow that plan",
-            "export \"$copies\"/broker-");
+            "--transaction orders-0:7:1");
     assertFalse(first.out().contains("replaced-markers.txt"), first.out());
 
     log.appendMarker(7, isCommitted);
@@ -161,6 +161,7 @@ class MarkerLackedByAllTest {
         List.of(
             "pause-compaction",
             "save-copies",
+            "save-wrong-outcomes",
             "check-later-marker",
             "compare",
             "resume-compaction"),
