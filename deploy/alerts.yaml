@@ -54,7 +54,14 @@ groups:
             of topic {{ first . | label "topic" }}{{ if gt (first . | value) 1.0 }} (the first of {{ first . | value }} topics){{ end }}{{ end }}
             {{- with printf "floor(logdiff_risk_deadline_timestamp_seconds{run=%[1]q,broker=%[2]q} - time()) or logdiff_risk_seconds_left{run=%[1]q,broker=%[2]q}" $labels.run $labels.broker | query }}
             {{ if gt (first . | value) 0.0 }}in {{ first . | value | humanizeDuration }}{{ else }}now{{ end }}{{ end }}.
-          description: Start the broker, or pause compaction with the command from the status page or from logdiff risk --metadata-only.
+          # If the time that is left is unknown, it may be up.
+          description: >-
+            {{ if printf "(floor(logdiff_risk_deadline_timestamp_seconds{run=%[1]q,broker=%[2]q} - time()) or logdiff_risk_seconds_left{run=%[1]q,broker=%[2]q}) > 0" $labels.run $labels.broker | query -}}
+            Start the broker, or pause compaction with the command from the status page or from logdiff risk --metadata-only.
+            {{- else -}}
+            Pause compaction now, with the command from the status page or from logdiff risk --metadata-only.
+            Before you start the broker, run logdiff start with its log dirs and --bootstrap-server. If it is running, compare the replicas.
+            {{- end }}
           runbook_url: docs/reference/monitoring.md#kafkabrokerisabouttomisstombstones
           status_page_url: *page
       - alert: KafkaReplicaHasStuckTransaction
