@@ -75,6 +75,11 @@ public final class Program {
       Console console, Supplier<CommandLine> commands, String... arguments) {
     try {
       UnreadFiles unread = UnreadFiles.fromNowOn(console.view());
+      Optional<String> undecoded = UndecodedArgument.among(arguments);
+      if (undecoded.isPresent()) {
+        console.complain(undecoded.get());
+        return ExitStatus.NOT_DONE;
+      }
       CommandLine tree = commands.get();
       Optional<ParameterException> typo = UnknownOption.withOneDash(tree, List.of(arguments));
       if (typo.isPresent()) {

@@ -194,7 +194,13 @@ class LauncherIT {
       Outcome packed = run(List.of(script, "--release", place), environment, current);
       assertEquals(0, packed.status(), packed.err());
     }
-    assertEquals(7, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
+    assertEquals(8, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
+    assertVersion(
+        run(
+            List.of(
+                "sh", "-c", "tar -xzf first/logdiff-host.tar.gz && logdiff/bin/logdiff --version"),
+            environment,
+            current));
     Outcome same =
         run(
             List.of("sha256sum", "-c", "../first/SHA256SUMS"),
@@ -590,6 +596,88 @@ class LauncherIT {
     String name = locale.matches(".*\\.(UTF-8|utf8)") ? "d\u00efr" : "d\\u{ef}r";
     assertTrue(outcome.err().endsWith("/" + name + ": it is a directory\n"), outcome.err());
     assertEquals(List.of(), list(given));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LC_CTYPE, UTF-8", "LANG, xx_XX.UTF-8", "LANG, xx_XX"})
+  void aKeyIsFoundInALocaleThatTheHostLacks(String variable, String locale) throws Exception {
+    environment.put("LC_TIME", "yy_YY.UTF-8");
+    environment.put(variable, locale);
+    Outcome outcome = searchKey("unicode-\\303\\274\\344\\270\\226");
+    assertEquals("", outcome.err());
+    assertTrue(outcome.out().contains("offset 584"), outcome.out());
+  }
+
+  /** Where sh is bash, it warns before it reads the launcher. */
+  @Test
+  void aMissingLocaleForAllCategoriesAddsNoWarning() throws Exception {
+    environment.put("LC_ALL", "xx_XX.UTF-8");
+    assertEquals(
+        run(List.of("/bin/sh", "-c", ":"), environment, current).err(), launch("--version").err());
+  }
+
+  @Test
+  void anArgumentThatWasNotDecodedIsRefused() throws Exception {
+    Outcome outcome = searchKey("unicode-\\374");
+    assertEquals(2, outcome.status(), outcome.out());
+    assertTrue(outcome.err().contains("argument 2 could not be decoded as UTF-8"), outcome.err());
+  }
+
+  private Outcome searchKey(String escapedBytes) throws Exception {
+    return run(
+        List.of(
+            "sh",
+            "-c",
+            "exec \"$0\" key \"$(printf \"$1\")\" \"$2\" -p foo-0",
+            distribution.resolve("bin/logdiff").toString(),
+            escapedBytes,
+            Samples.named("healthy").broker("kafka1").toString()),
+        environment,
+        current);
+  }
+
+  @Test
+  void aBundledJavaForAnotherProcessorGivesWay() throws Exception {
+    Path installed = folder.resolve("installed");
+    copy(distribution, installed);
+    Path runtime = Files.move(fakeJava("17"), installed.resolve("runtime"));
+    byte[] program = Files.readAllBytes(JAVA_HOME.resolve("bin/java"));
+    program[18] = 75; // the ELF header's e_machine: a VAX
+    Files.write(runtime.resolve("bin/java"), program);
+    List<String> command = List.of(installed.resolve("bin/logdiff").toString(), "--version");
+    assertVersion(run(command, environment, current));
+
+    environment.remove("JAVA_HOME");
+    environment.put("PATH", toolsWithoutJava().toString());
+    Outcome outcome = run(command, environment, current);
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.err().contains("for another processor"), outcome.err());
+  }
+
+  /** As under musl on ARM64. */
+  @Test
+  void lz4IsReadWithoutItsNativeLibrary() throws Exception {
+    Path installed = folder.resolve("installed");
+    copy(distribution, installed);
+    Path broker = Samples.named("healthy").broker("kafka1");
+    List<String> command =
+        List.of(
+            installed.resolve("bin/logdiff").toString(),
+            "inspect",
+            broker.resolve("foo-0").toString(),
+            broker.resolve("bar-0").toString(),
+            "--hex");
+    Outcome usual = run(command, environment, current);
+    assertEquals(0, usual.status(), usual.err());
+    for (Path library : list(installed.resolve("lib/native"))) {
+      if (library.endsWith("liblz4-java.so")) {
+        Files.delete(library);
+      }
+    }
+    environment.put("TMPDIR", "/proc"); // so it cannot be unpacked from its jar either
+    environment.put("LOGDIFF_OPTS", "-Xlog:class+load:file=classes.txt");
+    assertEquals(usual, run(command, environment, current));
+    assertTrue(Files.readString(current.resolve("classes.txt")).contains("xxhash.XXHash32Java"));
   }
 
   @Test
