@@ -64,7 +64,8 @@ final class Copies {
     List<Callable<Boolean>> jobs = new ArrayList<>();
     cluster.brokers().forEach(node -> jobs.add(() -> copy(node, tar, pace, to)));
     boolean isWhole = !run(jobs, pace.isAtOnce).contains(false);
-    if (occasion.equals(STEADY) && (tar == Tar.MANUAL || tar == Tar.KUBERNETES)) {
+    if (occasion.equals(STEADY)
+        && (tar == Tar.MANUAL || tar == Tar.KUBERNETES || tar == Tar.BUSYBOX)) {
       Thread.sleep(CONTROLLER_LATER_MS);
     }
     isWhole &= copy(cluster.node(Cluster.CONTROLLER), tar, pace, to);

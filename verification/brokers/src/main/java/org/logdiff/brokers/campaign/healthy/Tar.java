@@ -16,13 +16,16 @@ enum Tar {
   KUBERNETES,
   /** The partitions, and then the files at the top of the log dir. */
   CHECKPOINTS_LAST,
-  DIRECTORY_ORDER;
+  DIRECTORY_ORDER,
+  BUSYBOX;
 
   private static final Path CHAPTER = Path.of("docs/03-evidence.md");
   private static final String ALL_PARTITIONS = "[!_]*/ _[!_]*/";
   private static final Pattern MISSED =
       Pattern.compile(
           "(?m)^tar: \\S+(?<!\\.deleted|\\.cleaned|\\.tmp): .*(removed|shrank|No such file)");
+
+  private static final Pattern STOPPED = Pattern.compile("(?m)^tar: .*(short read|No such file)");
 
   /** Both run their last argument on this machine, where tar pauses for a second $PAUSES times. */
   private static final String STAND_INS =
@@ -35,6 +38,18 @@ enum Tar {
         sh -c "${!#}"
       )
       kubectl() { ssh "$@"; }
+      """;
+
+  /** BusyBox's tar runs once for each entry of the log dir, and these runs share the pauses. */
+  private static final String ALPINE_POD =
+      """
+      kubectl() {
+        MICROSECONDS=$((PAUSES * 1000000 / $(ls "$FROM" | wc -l))) busybox sh -c '
+          tar() { busybox tar "$@" && busybox usleep $MICROSECONDS; }
+          find() { busybox find "$@"; }
+          sort() { busybox sort; }
+          '"${!#}"
+      }
       """;
 
   /**
@@ -60,6 +75,9 @@ enum Tar {
     Process process = bash.start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
+      if (this == BUSYBOX && STOPPED.matcher(said).find()) {
+        return false;
+      }
       throw new IOException(logDir + " could not be copied: " + said);
     }
     return !MISSED.matcher(said).find();
@@ -68,9 +86,11 @@ enum Tar {
   private String script() throws IOException {
     return switch (this) {
       case MANUAL -> ofChapter("mkdir -p copies/kafka1", "/var/lib/kafka/data", "copies/kafka1");
-      case KUBERNETES -> ofChapter("pod=", "/var/lib/kafka/data-0/kafka-log0", "copies/$pod");
+      case KUBERNETES ->
+          ofChapter("pod=my-cluster", "/var/lib/kafka/data-0/kafka-log0", "copies/$pod");
       case CHECKPOINTS_LAST -> of("$(ls -d */ | sort -d) $(find . -maxdepth 1 -type f)");
       case DIRECTORY_ORDER -> of(".");
+      case BUSYBOX -> ALPINE_POD + ofChapter("pod=kafka-0", "/var/lib/kafka/data", "copies/$pod");
     };
   }
 
