@@ -15,6 +15,8 @@ module org.logdiff.format {
   exports org.logdiff.format.index;
   exports org.logdiff.format.internal;
   exports org.logdiff.format.layout;
+  exports org.logdiff.format.mac to
+      org.logdiff.analysis;
   exports org.logdiff.format.message;
   exports org.logdiff.format.pattern to
       org.logdiff.analysis;

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.file.CaseClashes;
 
 /** Puts copies of replicas on the disk and deletes them, and counts their bytes. */
 final class ReplicaCopies {
@@ -19,6 +20,7 @@ final class ReplicaCopies {
 
   private final Brokers brokers;
   private final EvidenceDirectory evidence;
+  private final CaseClashes names;
   private final ScratchSpace scratch;
   private final FetchPlan.Pace pace;
   private final FetchProgress progress;
@@ -67,6 +69,7 @@ final class ReplicaCopies {
       FetchProgress progress) {
     this.brokers = brokers;
     this.evidence = evidence;
+    names = new CaseClashes(evidence.root());
     this.scratch = scratch;
     this.pace = pace;
     this.progress = progress;
@@ -81,6 +84,15 @@ final class ReplicaCopies {
   Optional<PartitionFetch.Result> fetch(ListedPartition listed, Request request)
       throws IOException {
     TopicPartition name = listed.name();
+    Optional<String> clash = names.claim(Path.of(name.toString()));
+    if (clash.isPresent()) {
+      throw new IOException(
+          "the replicas cannot be stored in "
+              + evidence.root().getParent()
+              + ": "
+              + clash.get()
+              + "; use a case-sensitive disk (TMPDIR, or --to for collect), or select one of the two topics at a time");
+    }
     delete(name);
     AtomicLong ownBytes = new AtomicLong();
     PartitionFetch fetch =

@@ -124,6 +124,17 @@ class ClusterFetchTest {
   }
 
   @Test
+  void topicsThatDifferOnlyInCaseAreRefusedOnADiskThatIgnoresCase() throws IOException {
+    write("a=1");
+    brokers.add(new TopicPartition("Foo", 0), 1, new ModelReplica()).write("b", "2");
+    folder = Files.createDirectory(folder.resolve("scratch"));
+    Files.createSymbolicLink(folder.resolveSibling("SCRATCH"), folder);
+    String refusal = assertThrows(IOException.class, this::firstRead).getMessage();
+    assertTrue(
+        refusal.matches(".*(foo-0 and Foo-0|Foo-0 and foo-0) differ only in case.*"), refusal);
+  }
+
+  @Test
   void nothingIsFetchedFromAnotherClusterThanThatOfTheLogDirs() {
     write("a=1");
     FetchPlan plan =

@@ -219,7 +219,8 @@ public record Hazard(
     METADATA_OF_LATER_RELEASE(Result.NOT_REPLAYED),
     FUTURE_TIMESTAMP(Result.KEPT_FOR_EVER),
     SEGMENT_IS_SPLIT(Result.NOT_REPLAYED),
-    ODD_SEGMENT_NAME(Result.NOT_REPLAYED);
+    ODD_SEGMENT_NAME(Result.NOT_REPLAYED),
+    MAC_FILES(Result.PROCESS_ENDS);
 
     private final Result result;
 

@@ -561,6 +561,7 @@ final class FindingActions {
       case RECOVERY_TRUNCATES -> List.of(Note.CHECK_DISK);
       case FATAL_PARTITION_FILE, MALFORMED_PARTITION_FILE ->
           isOfBrokenLog(hazard) ? List.of() : List.of(WRITE_PARTITION_METADATA);
+      case MAC_FILES -> List.of(FileAction.MOVE_MAC_FILES);
       case FOREIGN_NAME -> List.of(MOVE_FOREIGN_DIRECTORY);
       case META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);
       case DUPLICATE_DIRECTORY_ID -> List.of(FileAction.REMOVE_DIRECTORY_ID);

@@ -73,6 +73,7 @@ final class PlannedStarts {
           UNEXPLAINED_STRAY,
           META_PROPERTIES,
           Hazard.Cause.NO_PERMISSION,
+          Hazard.Cause.MAC_FILES,
           Hazard.Cause.NODE_SETTINGS,
           Hazard.Cause.LOG_DIR_NOT_LOADED);
 

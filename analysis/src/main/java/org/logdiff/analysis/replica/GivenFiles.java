@@ -36,6 +36,7 @@ public final class GivenFiles {
   private GivenFiles() {}
 
   public static void note(String replica, PartitionDirectory directory, List<NotExamined> notes) {
+    MacNote.ofPartition(directory).ifPresent(notes::add);
     if (directory.view().showsOnlyDisk() && directory.unrecognised().isEmpty()) {
       return;
     }

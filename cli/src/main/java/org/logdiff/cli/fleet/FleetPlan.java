@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.intake.PlaceFinder;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.mac.MacFiles;
 
 /**
  * All bundles of a fleet: cluster by cluster, the largest first.
@@ -40,6 +41,7 @@ public record FleetPlan(List<Bundle> bundles, List<String> ignored) {
       boolean isCluster =
           (entry.isDirectory() || entry.isBrokenLink() || PlaceFinder.isNamedArchive(entry.name()))
               && !entry.name().startsWith(".")
+              && !entry.name().equals(MacFiles.FINDER_FOLDER)
               && !entry.name().equals("lost+found");
       (isCluster ? clusters : ignored).add(entry.name());
     }

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.logdiff.format.Internal;
 import org.logdiff.format.failure.FailedReads;
+import org.logdiff.format.mac.MacFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -226,12 +227,49 @@ public final class EvidenceView implements AutoCloseable {
 
   /** As {@link ReadOnlyFile#list}. */
   public List<DirectoryEntry> list(Path directory) throws IOException {
-    List<DirectoryEntry> named = standIns.named(this, directory, listAsItLies(directory));
+    List<DirectoryEntry> named = standIns.named(this, directory, listWithoutMacFiles(directory));
     return leftOut.isEmpty()
         ? List.copyOf(named)
         : named.stream()
             .filter(entry -> !leftOut.contains(StandInTable.absolute(entry.path())))
             .toList();
+  }
+
+  private List<DirectoryEntry> listWithoutMacFiles(Path directory) throws IOException {
+    List<DirectoryEntry> kept = new ArrayList<>();
+    List<Path> skipped = new ArrayList<>();
+    for (DirectoryEntry entry : listAsItLies(directory)) {
+      if (isMacFile(entry)) {
+        skipped.add(entry.path());
+      } else {
+        kept.add(entry);
+      }
+    }
+    macFiles().put(directory, skipped);
+    return kept;
+  }
+
+  private boolean isMacFile(DirectoryEntry entry) {
+    if (entry.isDirectory()
+        || entry.isBrokenLink()
+        || entry.sizeBytes() < MacFiles.MAGIC_BYTES
+        || !MacFiles.isName(entry.name())) {
+      return false;
+    }
+    try (ReadOnlyFile file = open(entry.path(), null)) {
+      byte[] start = new byte[MacFiles.MAGIC_BYTES];
+      file.readFully(start, 0, start.length, 0);
+      return MacFiles.isMagic(start);
+    } catch (IOException e) {
+      return false; // it stays in the listing, as any unknown file does
+    }
+  }
+
+  /** The metadata files of macOS that {@link #list} has skipped so far. */
+  @Internal
+  @SuppressWarnings("exports")
+  public MacFiles macFiles() {
+    return attachment(MacFiles.class, MacFiles::new);
   }
 
   /** As {@link ReadOnlyFile#listAsItLies}. */

@@ -227,7 +227,7 @@ public final class ReadOnlyFile implements Closeable {
 
   /**
    * What a directory holds, sorted by name, under the names that a broker gives ({@link StandIns}).
-   * One link that leads nowhere hides no other entry.
+   * One link that leads nowhere hides no other entry. The AppleDouble files of macOS are left out.
    */
   public static List<DirectoryEntry> list(Path directory) throws IOException {
     return EvidenceView.shared().list(directory);

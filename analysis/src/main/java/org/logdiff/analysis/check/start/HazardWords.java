@@ -27,6 +27,7 @@ public final class HazardWords {
     String offsets = hazard.offsets() == null ? "records" : offsets(hazard.offsets());
     return switch (hazard.cause()) {
       case FOREIGN_NAME,
+          MAC_FILES,
           META_PROPERTIES,
           DUPLICATE_DIRECTORY_ID,
           NODE_SETTINGS,

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
@@ -87,7 +88,8 @@ public final class LogDirStart {
 
   /** Those of the log dir's own files and of the names in it. */
   List<Hazard> ownHazards() {
-    return List.copyOf(hazards);
+    return Stream.concat(hazards.stream(), MacFileHazard.inListedPartitions(listing).stream())
+        .toList();
   }
 
   /**
@@ -98,6 +100,9 @@ public final class LogDirStart {
    */
   public List<Hazard> hazards(BrokerAccount account) throws IOException {
     List<Hazard> all = new ArrayList<>(hazards);
+    if (quoted.isEmpty()) {
+      MacFileHazard.in(listing).ifPresent(all::add);
+    }
     UnservedDirectories leftovers = new UnservedDirectories(listing.view(), metadata);
     for (PartitionDirectoryName name : listing.partitions()) {
       if (quoted.isPresent()

@@ -66,6 +66,17 @@ final class BrokerFiles {
     return toBackup("mv", "moved", files);
   }
 
+  /** Moves the AppleDouble files of all partition directories, which can be too many to name. */
+  static Command moveMacFilesAway() {
+    return Command.of(
+        "(to=$(mktemp -d \"${BACKUP_DIR:?}/moved.XXXXXX\") &&",
+        "for file in " + LOG_DIR + "/*/._*; do",
+        "folder=${file%/*};",
+        "[ ! -f \"$file\" ] ||",
+        "mv \"$file\" \"$to/${folder##*/}${file##*/}\" || exit;",
+        "done)");
+  }
+
   /** Moves {@code -delete} directories into one of {@link #SAVED_DELETED}. */
   static List<Command> saveDeleted(List<String> directories) {
     return toBackup("mv", "deleted", directories);

@@ -87,6 +87,14 @@ record FileWords(Subject subject) {
       case MOVE_FOREIGN_DIRECTORY ->
           move("Move " + files() + " out of the log dir of " + broker, "It is not a partition.")
               .build();
+      case MOVE_MAC_FILES ->
+          subject
+              .stopped(
+                  "If " + broker + " itself has the ._NAME files, move them out of its log dirs")
+              .say(
+                  "They contain no Kafka data. If only your copy has them, leave the broker as it is, and delete them from the copy: find COPY -type f -name '._*' -delete. Otherwise, run this for each log dir:",
+                  BrokerFiles.moveMacFilesAway())
+              .build();
       case MOVE_DUPLICATE_DIRECTORY -> new DirectoryWords(subject).moveDuplicate();
       case MOVE_FUTURE_DIRECTORY -> new DirectoryWords(subject).moveFuture();
       case MOVE_DIRECTORY_OF_OTHER_TOPIC -> new DirectoryWords(subject).moveOfOtherTopic();

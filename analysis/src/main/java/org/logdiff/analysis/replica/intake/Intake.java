@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.replica.MacNote;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
@@ -102,10 +102,16 @@ public final class Intake {
 
   /** What is to be said of the entries: all but those that are used as they are. */
   public List<NotExamined> notes() {
-    return Stream.concat(
-            entries.values().stream().filter(entry -> !entry.why().isEmpty()).map(GivenEntry::note),
-            ofManifests.stream())
-        .toList();
+    List<NotExamined> notes = new ArrayList<>();
+    entries.values().stream()
+        .filter(entry -> !entry.why().isEmpty())
+        .map(GivenEntry::note)
+        .forEach(notes::add);
+    notes.addAll(ofManifests);
+    if (!view.macFiles().isEmpty()) {
+      notes.add(MacNote.NOTE);
+    }
+    return List.copyOf(notes);
   }
 
   private void put(GivenEntry entry) {

@@ -17,6 +17,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.mac.MacFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -149,6 +150,9 @@ public final class PlaceFinder {
 
   /** What is in a directory; an archive is one. Empty for a file, and for what may not be read. */
   private Optional<List<DirectoryEntry>> look(DirectoryEntry entry) {
+    if (entry.name().equals(MacFiles.FINDER_FOLDER)) {
+      return Optional.empty();
+    }
     looked += entry.isDirectory() ? 1 : 0;
     if (!entry.isDirectory() && !entry.isBrokenLink() && !isNamedArchive(entry.name())) {
       return Optional.empty();

@@ -8,13 +8,15 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.mac.MacFiles;
+import org.logdiff.format.privacy.Shown;
+import org.logdiff.live.file.CaseClashes;
 
 /**
  * Puts the files of one archive into a directory. An entry that is no file or directory, or whose
@@ -24,14 +26,9 @@ final class ArchiveEntries {
   /** More are counted only: an archive may hold a million links. */
   private static final int MOST_TOLD = 20;
 
-  /** RFC 1740. */
-  private static final byte[] APPLE_DOUBLE_MAGIC = {0, 5, 0x16, 7};
-
-  /** Where the Finder puts AppleDouble files in a zip archive. */
-  private static final String FINDER_FOLDER = "__MACOSX/";
-
   private final TemporaryPlace place;
   private final Path root;
+  private final CaseClashes names;
   private final List<String> trouble = new ArrayList<>();
   private int refused;
   private int appleDoubles;
@@ -39,6 +36,7 @@ final class ArchiveEntries {
   ArchiveEntries(TemporaryPlace place, Path root) {
     this.place = place;
     this.root = root;
+    names = new CaseClashes(root);
   }
 
   StandIns.Unpacked ofTar(InputStream plain) throws IOException {
@@ -76,16 +74,18 @@ final class ArchiveEntries {
       return;
     }
     if (entry.isDirectory()) {
-      if (!entry.getName().startsWith(FINDER_FOLDER)) {
+      if (!entry.getName().startsWith(MacFiles.FINDER_FOLDER + "/")) {
+        requireOwnName(target.get());
         place.createDirectories(target.get());
       }
       return;
     }
-    PushbackInputStream bytes = new PushbackInputStream(content, APPLE_DOUBLE_MAGIC.length);
+    PushbackInputStream bytes = new PushbackInputStream(content, MacFiles.MAGIC_BYTES);
     if (isAppleDouble(target.get(), bytes)) {
       appleDoubles++;
       return;
     }
+    requireOwnName(target.get());
     place.expect(sizeBytes);
     place.createDirectories(target.get().getParent());
     place.write(bytes, target.get());
@@ -95,14 +95,24 @@ final class ArchiveEntries {
     }
   }
 
+  private void requireOwnName(Path target) throws RefusedException {
+    Optional<String> clash = names.claim(root.relativize(target));
+    if (clash.isPresent()) {
+      throw new RefusedException(
+          "cannot be unpacked: "
+              + Shown.foreign(clash.get(), "two names differ only in case")
+              + "; set TMPDIR to a folder on a case-sensitive disk");
+    }
+  }
+
   /** What macOS adds to an archive for the attributes of a file. The broker never had it. */
   private static boolean isAppleDouble(Path file, PushbackInputStream content) throws IOException {
-    if (!file.getFileName().toString().startsWith("._")) {
+    if (!MacFiles.isName(file.getFileName().toString())) {
       return false;
     }
-    byte[] start = content.readNBytes(APPLE_DOUBLE_MAGIC.length);
+    byte[] start = content.readNBytes(MacFiles.MAGIC_BYTES);
     content.unread(start);
-    return Arrays.equals(start, APPLE_DOUBLE_MAGIC);
+    return MacFiles.isMagic(start);
   }
 
   /** Where an entry goes: below the root, as tar itself puts a name that begins with a slash. */

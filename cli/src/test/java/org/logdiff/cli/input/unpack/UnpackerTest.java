@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -307,6 +308,23 @@ class UnpackerTest {
     assertEquals(files, filesOf(unpacked));
     assertEquals(List.of(), unpacked.trouble());
     assertEquals(1, unpacked.remarks().size());
+  }
+
+  @Test
+  void namesThatDifferOnlyInCaseNeverShareADirectory() throws IOException {
+    Map<String, String> files =
+        new TreeMap<>(Map.of("k/Orders-0/a.log", "1", "k/orders-0/b.log", "2"));
+    Unpacked unpacked = unpack(tarOf(files));
+    assertEquals(files, filesOf(unpacked));
+
+    // The link makes the disk seem to ignore case.
+    Path root = unpacked.path().getParent();
+    Path link =
+        Files.createSymbolicLink(
+            root.resolveSibling(root.getFileName().toString().toUpperCase(Locale.ROOT)), root);
+    assertEquals(SMALL, filesOf(unpack(tarOf(SMALL))));
+    assertRefused("k/Orders-0 and k/orders-0 differ only in case", tarOf(files));
+    Files.delete(link);
   }
 
   @Test

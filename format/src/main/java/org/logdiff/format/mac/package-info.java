@@ -1,0 +1,2 @@
+/** The files that macOS adds to a copy. */
+package org.logdiff.format.mac;
