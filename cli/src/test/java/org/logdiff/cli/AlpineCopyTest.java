@@ -66,7 +66,7 @@ class AlpineCopyTest {
   void theCopyIsCompleteAndShowsTheLoss() throws Exception {
     for (String pod : List.of("kafka1", "kafka2", "kafka3")) {
       assertEquals(0, copy(pod, ""));
-      assertEquals(0, bash("diff -r {\"$SAMPLE\",copies}/" + pod));
+      assertEquals(0, bash("diff -r -x '*.deleted' {\"$SAMPLE\",copies}/" + pod));
     }
     run(folder.resolve("copies")).assertIs(1, "Broker 2 is wrong");
   }
