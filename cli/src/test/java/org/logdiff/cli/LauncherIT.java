@@ -608,12 +608,12 @@ class LauncherIT {
     assertTrue(outcome.out().contains("offset 584"), outcome.out());
   }
 
-  /** Where sh is bash, it warns before it reads the launcher. */
+  /** bash itself warns once, before it reads the launcher. */
   @Test
   void aMissingLocaleForAllCategoriesAddsNoWarning() throws Exception {
     environment.put("LC_ALL", "xx_XX.UTF-8");
     assertEquals(
-        run(List.of("/bin/sh", "-c", ":"), environment, current).err(), launch("--version").err());
+        run(List.of("bash", "-c", ":"), environment, current).err(), launch("--version").err());
   }
 
   @Test
