@@ -70,10 +70,11 @@ tests:
         exp_alerts:
           - exp_labels: *due
             exp_annotations:
-              <<: *dueText
-              description: &pauseFirst >-
-                Pause compaction now, with the command from the status page or from logdiff risk --metadata-only.
-                Before you start the broker, run logdiff start with its log dirs and --bootstrap-server. If it is running, compare the replicas.
+              <<: &overdueText
+                description: >-
+                  Pause compaction now, with the command from the status page or from logdiff risk --metadata-only.
+                  Before you start the broker, run logdiff start with its log dirs and --bootstrap-server. If it is running, compare the replicas.
+                runbook_url: docs/reference/monitoring.md#kafkabrokerisabouttomisstombstones
               summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones."
               status_page_url: ""
       - alertname: KafkaReplicaHasStuckTransaction
@@ -135,7 +136,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: *due
-            exp_annotations: {<<: *dueText, summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones of topic users now.", description: *pauseFirst, status_page_url: ""}
+            exp_annotations: {<<: *overdueText, summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones of topic users now.", status_page_url: ""}
 
   - name: watch dies before its first observation has ended
     interval: 1m
@@ -162,7 +163,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: *due
-            exp_annotations: {<<: *dueText, summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones now.", description: *pauseFirst, status_page_url: ""}
+            exp_annotations: {<<: *overdueText, summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones now.", status_page_url: ""}
 
   - name: the loss of all permissions pages, and one hidden topic does not
     interval: 1m
