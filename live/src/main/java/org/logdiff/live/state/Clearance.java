@@ -157,10 +157,18 @@ record Clearance(
    * loss reaches replicas that stay assigned. A replica that was removed and added again is whole.
    */
   private boolean mayHaveSpreadByElection(StoredFindings loss) {
-    return loss.id().equals(FindingKind.MISSING_BEGINNING.id())
-        && periodsSince(loss).stream()
+    List<ObservedPeriod> assigned =
+        periodsSince(loss).stream()
             .takeWhile(each -> loss.node().stream().allMatch(each.replicas()::contains))
-            .anyMatch(this::mayHaveWrongLeader);
+            .toList();
+    return loss.id().equals(FindingKind.MISSING_BEGINNING.id())
+        && (assigned.stream().anyMatch(this::mayHaveWrongLeader) || hasUnseenLeader(assigned));
+  }
+
+  /** A restart of the leader and its return take two epochs, and can lie between observations. */
+  private static boolean hasUnseenLeader(List<ObservedPeriod> periods) {
+    return IntStream.range(1, periods.size())
+        .anyMatch(i -> periods.get(i).leaderEpoch() > periods.get(i - 1).leaderEpoch() + 1);
   }
 
   /** Only a leader is copied. */

@@ -34,6 +34,12 @@ class ClearanceTest {
         after(seen(0, 1, ALL), seen(1, 1, List.of(1, 3)), seen(2, 1, ALL), seen(3, 2, ALL)));
   }
 
+  @Test
+  void theShortReplicaMayHaveLedInAnEpochThatNobodyObserved() {
+    assertEquals(List.of(Doubt.UNPROVEN), after(seen(0, 1, ALL), seen(2, 1, ALL)));
+    assertEquals(List.of(), after(seen(0, 1, ALL), seen(1, 1, ALL)));
+  }
+
   private static ObservedPeriod seen(int epoch, int leader, List<Integer> replicas) {
     return ObservedPeriod.at(
         epoch * 60_000L, leader, epoch, replicas, replicas, 86_400_000, false, 100, true);
