@@ -51,10 +51,14 @@ interface Brokers extends AutoCloseable {
   record EpochEnd(int epoch, long endOffset) {}
 
   /**
-   * @param snapshot present if the log no longer has the offset that was asked for
+   * @param snapshot the latest one, if offset 0 or an offset below the log start was asked for
    */
   record MetadataRecords(
-      int controllerId, ByteBuffer batches, long highWatermark, Optional<EpochEnd> snapshot) {}
+      int controllerId,
+      ByteBuffer batches,
+      long logStartOffset,
+      long highWatermark,
+      Optional<EpochEnd> snapshot) {}
 
   record SnapshotPart(ByteBuffer bytes, long totalBytes) {}
 

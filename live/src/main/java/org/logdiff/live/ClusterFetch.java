@@ -63,6 +63,7 @@ public final class ClusterFetch implements AutoCloseable {
   private OffsetWindow window = OffsetWindow.ALL;
   private Optional<Path> metadataLog = Optional.empty();
   private long metadataBytes;
+  private boolean needsOlderMetadata;
 
   /** Notes are only written once they are complete, since a later part can change their text. */
   private boolean hasMoreParts;
@@ -595,6 +596,7 @@ public final class ClusterFetch implements AutoCloseable {
             .flatMap(Set::stream)
             .filter(topic -> settings.values().stream().noneMatch(own -> own.containsKey(topic)))
             .toList());
+    needsOlderMetadata = false;
     copyMetadataLog();
     writeManifests();
   }
@@ -619,18 +621,7 @@ public final class ClusterFetch implements AutoCloseable {
     }
     try {
       if (controllers.isPresent()) {
-        metadataLog =
-            Optional.of(
-                MetadataLogFetch.run(
-                    view,
-                    controllers.get(),
-                    listing.clusterId(),
-                    evidence,
-                    plan.selection(),
-                    (bytes, logBytes) -> {
-                      metadataBytes = logBytes;
-                      scratch.hold(METADATA_LOG, 0, logBytes);
-                    }));
+        metadataLog = Optional.of(fetchMetadataLog(needsOlderMetadata));
       }
     } catch (ScratchSpace.FullException e) {
       omissions.add(
@@ -650,6 +641,33 @@ public final class ClusterFetch implements AutoCloseable {
     if (metadataLog.isEmpty()) {
       scratch.keepOnly(METADATA_LOG, Set.of());
     }
+  }
+
+  private Path fetchMetadataLog(boolean isWhole) throws IOException {
+    try {
+      return MetadataLogFetch.run(
+          view,
+          controllers.orElseThrow(),
+          listing.clusterId(),
+          evidence,
+          plan.selection(),
+          isWhole,
+          (bytes, logBytes) -> {
+            metadataBytes = logBytes;
+            scratch.hold(METADATA_LOG, 0, logBytes);
+          });
+    } catch (ScratchSpace.FullException | Refusal e) {
+      if (!isWhole) {
+        throw e;
+      }
+      scratch.keepOnly(METADATA_LOG, Set.of());
+      return fetchMetadataLog(false); // the findings then say that the history is missing
+    }
+  }
+
+  /** Lets the further reads of this part get the metadata log below its latest snapshot too. */
+  void includeOlderMetadata() {
+    needsOlderMetadata = true;
   }
 
   /** Gives each of these brokers its directory, so that all parts have the same brokers. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.assess.KeyLists;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -75,6 +76,9 @@ public final class Confirmation {
     Map<TopicPartition, List<Finding>> news = confirmation.newsIn(report);
     ComparisonReport last = report;
     for (int read = 2; read <= MOST_READS && !news.isEmpty(); read++) {
+      if (news.values().stream().flatMap(List::stream).anyMatch(KindTable::lacksBeginning)) {
+        fetch.includeOlderMetadata(); // earlier settings tell a purge from a raised retention
+      }
       fetch.readAgain(news.keySet());
       last = comparer.compare(news.keySet());
       news = confirmation.newsIn(last);

@@ -934,6 +934,7 @@ final class KafkaWire implements Brokers {
           return new MetadataRecords(
               answer.currentLeader().leaderId(),
               bytesOf(answer.records()),
+              answer.logStartOffset(),
               answer.highWatermark(),
               Optional.of(answer.snapshotId())
                   .filter(id -> id.endOffset() >= 0)

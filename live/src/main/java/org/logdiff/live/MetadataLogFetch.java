@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.logdiff.analysis.collect.MetadataWithoutSecrets;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -21,11 +22,18 @@ import org.logdiff.format.layout.LogFileName;
 /**
  * Copies {@code __cluster_metadata} from the active controller: all of the log, or its latest
  * snapshot and what follows. Source: {@code KafkaRaftClient.tryCompleteFetchRequest}, Kafka 4.2.1.
+ *
+ * <p>A controller writes a snapshot every hour, and answers a fetch of offset 0 with the latest
+ * one. It keeps the log for days, though, and serves any other offset of it ({@code
+ * ReplicatedLog.validateOffsetAndEpoch}).
  */
 final class MetadataLogFetch {
   static final String DIRECTORY = "__cluster_metadata-0";
 
   private static final int FILE_BYTES = 256 << 20;
+
+  /** Elections that fail use up epochs without leaving a record. */
+  private static final int MOST_EMPTY_EPOCHS = 20;
 
   private final EvidenceView view;
   private final Brokers controllers;
@@ -55,6 +63,7 @@ final class MetadataLogFetch {
       String clusterId,
       EvidenceDirectory evidence,
       PartitionSelection selection,
+      boolean isWhole,
       ReplicaFetch.Meter meter)
       throws IOException {
     Brokers.MetadataRecords first = controllers.fetchMetadata(clusterId, 0, 0);
@@ -63,7 +72,7 @@ final class MetadataLogFetch {
         new MetadataLogFetch(
             view, controllers, clusterId, Files.createDirectories(node.resolve(DIRECTORY)), meter);
     try {
-      fetch.copy(first);
+      fetch.copy(first, isWhole);
       fetch.removeSecrets(selection);
     } catch (IOException e) {
       EvidenceDirectory.delete(node);
@@ -72,16 +81,23 @@ final class MetadataLogFetch {
     return node;
   }
 
-  private void copy(Brokers.MetadataRecords first) throws IOException {
+  private void copy(Brokers.MetadataRecords first, boolean isWhole) throws IOException {
     Brokers.MetadataRecords response = first;
     Brokers.EpochEnd end = first.snapshot().orElse(new Brokers.EpochEnd(0, 0));
     if (first.snapshot().isPresent()) {
       copySnapshot(end);
+      if (isWhole && first.logStartOffset() + 1 < end.endOffset()) {
+        end = oldestStart(first.logStartOffset(), end);
+      }
       response = controllers.fetchMetadata(clusterId, end.endOffset(), end.epoch());
     }
     // This log is never compacted, so its end may be fixed beforehand.
     long highWatermark = response.highWatermark();
-    Path file = newFile(LogFileName.of(LogFileName.Kind.LOG, end.endOffset()).toString());
+    long baseOffset =
+        firstBatch(response).map(RecordBatchHeader::baseOffset).orElse(end.endOffset());
+    int snapshotEpoch = first.snapshot().map(Brokers.EpochEnd::epoch).orElse(0);
+    Path file = newFile(LogFileName.of(LogFileName.Kind.LOG, baseOffset).toString());
+    end = new Brokers.EpochEnd(end.epoch(), baseOffset);
     while (end.endOffset() < highWatermark) {
       WholeBatches batches =
           new WholeBatches(response.batches(), end.endOffset(), false, highWatermark);
@@ -97,12 +113,41 @@ final class MetadataLogFetch {
         if (Files.size(file) >= FILE_BYTES) {
           file = newFile(LogFileName.of(LogFileName.Kind.LOG, end.endOffset()).toString());
         }
-        response = controllers.fetchMetadata(clusterId, end.endOffset(), end.epoch());
+        // An epoch below that of the oldest snapshot would be answered with a snapshot.
+        response =
+            controllers.fetchMetadata(
+                clusterId, end.endOffset(), Math.max(end.epoch(), snapshotEpoch));
       }
     }
     if (highWatermark < 0) {
       throw new Refusal(Refusal.Kind.OTHER, "has only just been elected");
     }
+  }
+
+  /** Where the oldest fetch can begin. The snapshot at that place is copied, if one is needed. */
+  private Brokers.EpochEnd oldestStart(long logStartOffset, Brokers.EpochEnd latest)
+      throws IOException {
+    if (logStartOffset == 0) {
+      return new Brokers.EpochEnd(latest.epoch(), 1);
+    }
+    // A snapshot ends at the log start. Only with its epoch is that offset served.
+    int nextEpoch =
+        firstBatch(controllers.fetchMetadata(clusterId, logStartOffset + 1, latest.epoch()))
+            .map(RecordBatchHeader::partitionLeaderEpoch)
+            .orElse(0);
+    for (int epoch = nextEpoch; epoch > Math.max(0, nextEpoch - MOST_EMPTY_EPOCHS); epoch--) {
+      if (controllers.fetchMetadata(clusterId, logStartOffset, epoch).snapshot().isEmpty()) {
+        Brokers.EpochEnd oldest = new Brokers.EpochEnd(epoch, logStartOffset);
+        copySnapshot(oldest);
+        return oldest;
+      }
+    }
+    return latest;
+  }
+
+  private static Optional<RecordBatchHeader> firstBatch(Brokers.MetadataRecords response) {
+    WholeBatches batches = new WholeBatches(response.batches(), 0, true, response.highWatermark());
+    return batches.next() ? batches.header() : Optional.empty();
   }
 
   private void copySnapshot(Brokers.EpochEnd id) throws IOException {

@@ -119,8 +119,14 @@ final class MetadataReplay implements RecordVisitor {
         directory.segments().isEmpty()
             ? Long.MAX_VALUE
             : Math.max(fromOffset, directory.segments().get(0).baseOffset());
-    isFromTheBeginning = firstOffset == 0;
+    // Offset 0 is a LeaderChange record, which a controller with a snapshot does not serve.
+    isFromTheBeginning =
+        firstOffset == 0
+            || (firstOffset == 1
+                && directory.kraftSnapshots().stream()
+                    .noneMatch(file -> file.name().offset().orElse(0) == 1));
     if (isFromTheBeginning) {
+      nextOffset = firstOffset;
       return true;
     }
     Optional<LogFile> snapshot =

@@ -371,6 +371,14 @@ class ClusterMetadataLogTest {
   }
 
   @Test
+  void aLogNeedsNoSnapshotForItsFirstLeaderChange() {
+    Writer log = new Writer(1).write(topic("foo", ID)).write(partition(ID));
+    log.log.write(dir.resolve("kafka1"), PARTITION, "00000000000000000001.log", log.log.bytes());
+    assertEquals(List.of(), read().notes());
+    assertTrue(read().partition(FOO).isPresent());
+  }
+
+  @Test
   void missingOffsetsSilenceIt() {
     Writer log = withTopic().write(isr(1, 2));
     log.offset += 2;
