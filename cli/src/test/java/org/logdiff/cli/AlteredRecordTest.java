@@ -43,7 +43,7 @@ class AlteredRecordTest {
         printed.text().contains("loses data") || printed.text().contains("diverge"),
         printed.text());
     run("key", key, cluster(), "-p", "foo-0")
-        .assertIs(0, "one value at offset", "another value at offset");
+        .assertIs(0, "one value at offset", "another value at offset", " other value at ");
   }
 
   @Test

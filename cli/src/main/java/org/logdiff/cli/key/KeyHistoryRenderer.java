@@ -127,7 +127,7 @@ public final class KeyHistoryRenderer {
                     offset.toString(),
                     replicas,
                     replica -> cell(history, affected, replica, offset))));
-    rows.add(row("latest", replicas, KeyHistoryRenderer::latest));
+    rows.add(row("latest", replicas, replica -> latest(history, replica)));
     for (int i = 0; i < rows.size(); i++) {
       boolean isRecord = i > 0 && i <= offsets.size();
       List<Version> versions = isRecord ? at(history, offsets.get(i - 1)) : List.of();
@@ -215,13 +215,7 @@ public final class KeyHistoryRenderer {
           ? "-"
           : offset < replica.extent().startOffset() ? "before log start" : "after log end";
     }
-    boolean isOther =
-        at(history, offset).stream()
-            .flatMap(each -> each.value().stream())
-            .findFirst()
-            .filter(first -> !version.value().equals(Optional.of(first)))
-            .isPresent();
-    String kind = version.value().isEmpty() ? "tombstone" : isOther ? "other value" : "value";
+    String kind = version.value().isEmpty() ? "tombstone" : valueName(history, version);
     boolean lacksMarker =
         affected.stream()
             .anyMatch(
@@ -233,11 +227,20 @@ public final class KeyHistoryRenderer {
         : kind + ", " + Phrases.name(version.outcome()) + (lacksMarker ? "*" : "");
   }
 
-  private static String latest(KeyHistory.OnReplica replica) {
+  private static String valueName(KeyHistory history, Version version) {
+    Optional<Bytes> first =
+        at(history, version.offset()).stream().flatMap(each -> each.value().stream()).findFirst();
+    return first.isEmpty() || first.equals(version.value()) ? "value" : "other value";
+  }
+
+  private static String latest(KeyHistory history, KeyHistory.OnReplica replica) {
     return replica
         .latest()
         .map(
-            version -> (version.value().isEmpty() ? "deleted at " : "value at ") + version.offset())
+            version ->
+                (version.value().isEmpty() ? "deleted" : valueName(history, version))
+                    + " at "
+                    + version.offset())
         .orElse("none");
   }
 }
