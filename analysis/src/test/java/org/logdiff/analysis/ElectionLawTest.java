@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -211,6 +212,35 @@ class ElectionLawTest {
   }
 
   @Test
+  void aPurgeOfMinutesThatTheLeaderHasMissedIsAnError() throws Exception {
+    String life =
+        "policy delete | a=1 | wait 9000 | keep 1 | wait 400000 | sweep 2 | keep 90000000";
+    assertEquals(Verdict.INCONSISTENT, report(life, KNOWN, logDirs -> {}).verdict());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "keep 90000000, 9, UNDETERMINED",
+    "roll, 3600000, UNDETERMINED",
+    "roll, 9, CONSISTENT"
+  })
+  void unknownBrokerFilesDoNotExplainAPurgeBeforeTheSnapshot(
+      String setting, long apartMs, Verdict verdict) throws Exception {
+    String life =
+        "policy delete | %s | a=1 | roll | wait %d | b=1 | roll | c=1 | old 2 2 | wait 9000"
+            .formatted(setting, apartMs);
+    assertEquals(
+        verdict, report(life, List.of(), NotedHistory::snapshotted, logDirs -> {}).verdict());
+  }
+
+  @Test
+  void anOverrideMayHaveRaisedTheRetentionOfTheBrokersFiles() throws Exception {
+    String life =
+        "policy delete | a=1 | roll | b=1 | roll | c=1 | old 1 1 | old 2 2 | wait 9 | keep 90000000";
+    assertEquals(Verdict.UNDETERMINED, report(life, KNOWN, logDirs -> {}).verdict());
+  }
+
+  @Test
   void withoutAHistoryBothCausesAreNamed() throws Exception {
     PartitionReport report =
         report(
@@ -247,12 +277,21 @@ class ElectionLawTest {
 
   private static PartitionReport report(
       String life, List<String> settings, ComparedHistory.Change change) throws Exception {
+    return report(life, settings, NotedHistory::noted, change);
+  }
+
+  private static PartitionReport report(
+      String life,
+      List<String> settings,
+      Function<History, ComparedHistory.Change> metadata,
+      ComparedHistory.Change change)
+      throws Exception {
     // The last event dates the metadata log, as a controller's NoOpRecords do.
     History history = History.history(life + " | retention 1000");
     Aftermath end = history.replay();
     try (RamDirectory directory = new RamDirectory()) {
       List<Path> logDirs = ReplicaWriter.write(end, directory.path());
-      NotedHistory.noted(history).apply(logDirs);
+      metadata.apply(history).apply(logDirs);
       change.apply(logDirs);
       setFileTimes(directory.path(), end.nowMs());
       return ComparedHistory.compare(logDirs, OperatorStatement.NONE, GivenConfig.of(settings))

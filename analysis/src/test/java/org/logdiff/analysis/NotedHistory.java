@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,18 @@ public final class NotedHistory {
     NotedHistory noted =
         new NotedHistory(history, history.controllerNotes(), Long.MIN_VALUE, Long.MAX_VALUE);
     return logDirs -> noted.log.writeTo(logDirs.get(0), DIRECTORY);
+  }
+
+  /** The same, but all of the history is in a snapshot. */
+  static ComparedHistory.Change snapshotted(History history) {
+    NotedHistory noted =
+        new NotedHistory(history, history.controllerNotes(), Long.MAX_VALUE, Long.MAX_VALUE);
+    return logDirs -> {
+      Files.createDirectories(logDirs.get(0).resolve(DIRECTORY));
+      for (Map.Entry<String, byte[]> file : noted.files().entrySet()) {
+        Files.write(logDirs.get(0).resolve(file.getKey()), file.getValue());
+      }
+    };
   }
 
   /**

@@ -49,6 +49,8 @@ public final class TopicConfiguration {
   /** When the topic was created; {@link #FROM_EVER} if unknown. */
   private final long sinceMs;
 
+  private final long snapshotMs;
+
   /** The results of {@link #last}, which is asked many times for each partition. */
   private final Map<Optional<Integer>, ReplicaConfig> lastByNode = new ConcurrentHashMap<>();
 
@@ -69,6 +71,12 @@ public final class TopicConfiguration {
     ofBrokers = metadata.map(ClusterMetadataLog::brokerConfigChanges).orElse(List.of());
     isMetadataRead = metadata.filter(log -> !log.isSilent()).isPresent();
     areOwnSettingsKnown = topic.isPresent() || given.describes(name);
+    snapshotMs =
+        topic
+            .map(TopicHistory::created)
+            .filter(RecordPoint::isSnapshot)
+            .map(RecordPoint::timestampMs)
+            .orElse(FROM_EVER);
     sinceMs = topic.map(TopicHistory::created).map(TopicConfiguration::fromMs).orElse(FROM_EVER);
   }
 
@@ -81,6 +89,7 @@ public final class TopicConfiguration {
     isMetadataRead = all.isMetadataRead;
     areOwnSettingsKnown = all.areOwnSettingsKnown;
     sinceMs = all.sinceMs;
+    snapshotMs = all.snapshotMs;
   }
 
   /** Of a topic without a name, and without the cluster's metadata. */
@@ -143,6 +152,11 @@ public final class TopicConfiguration {
   /** Whether the metadata reaches back to the topic's creation. */
   public boolean isKnownSinceCreation() {
     return sinceMs != FROM_EVER;
+  }
+
+  /** Whether the topic's history begins only with a metadata snapshot from after a time. */
+  public boolean isKnownOnlyAfter(long timeMs) {
+    return snapshotMs > timeMs;
   }
 
   /** Whether a broker's properties file was given. */
@@ -324,9 +338,15 @@ public final class TopicConfiguration {
       value = value.or(() -> lastOf(key, ofTopic, ConfigSetting.Source.TOPIC, null, setAs, timeMs));
     }
     return value
-        .or(() -> described(key))
+        .or(() -> described(key).filter(any -> !isSetAfter(key, timeMs)))
         .or(() -> areOwnSettingsKnown ? Optional.empty() : InternalTopicConfig.value(name, key))
         .or(() -> given.value(ConfigScope.all(Level.TOPIC), key, key.topicNames()));
+  }
+
+  /** A description has today's value, which was not in force before the metadata log sets it. */
+  private boolean isSetAfter(ConfigKey key, long timeMs) {
+    return ofTopic.stream()
+        .anyMatch(each -> key.topicNames().contains(each.name()) && fromMs(each.at()) > timeMs);
   }
 
   private Optional<ConfigValue> described(ConfigKey key) {

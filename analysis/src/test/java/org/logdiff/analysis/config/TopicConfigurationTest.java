@@ -55,6 +55,21 @@ class TopicConfigurationTest {
     return TopicConfiguration.of(given, metadata, metadata.topic("foo"));
   }
 
+  @Test
+  void aDescribedValueWasNotInForceBeforeItWasSet() throws Exception {
+    String described =
+        "Topic: foo\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: cleanup.policy=compact\n";
+    TopicConfiguration topic =
+        configuration(
+            GivenConfig.of(List.of(), List.of(described)),
+            set(TOPIC, "foo", "cleanup.policy", "compact"));
+    assertEquals(
+        List.of("delete", "compact"),
+        topic.history(ConfigKey.CLEANUP_POLICY, Optional.empty()).stream()
+            .map(each -> each.value().text())
+            .toList());
+  }
+
   /** Every key that has more than two values, and every set of places at which it is set. */
   static Stream<Arguments> places() {
     return Stream.of(ConfigKey.values())

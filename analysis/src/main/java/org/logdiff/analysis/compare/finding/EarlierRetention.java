@@ -91,7 +91,31 @@ final class EarlierRetention {
     return holder.logStartOffset() > 0
         && (!topic.isMetadataRead()
             || (now.isDeleted() && now.value(ConfigKey.RETENTION_MS).setting().isEmpty())
-            || snapshotMs(now) > newestMs);
+            || wentByBrokerFile()
+            || isForgotten());
+  }
+
+  /** Whether the records were written under a limit that the metadata log does not have. */
+  private boolean wentByBrokerFile() {
+    ReplicaConfig then = topic.at(replica.nodeId(), newestMs);
+    return then.isDeleted()
+        && (then.value(ConfigKey.RETENTION_MS).setting().isEmpty()
+            || (then.value(ConfigKey.RETENTION_BYTES).setting().isEmpty()
+                && now.value(ConfigKey.RETENTION_BYTES).setting().isPresent()));
+  }
+
+  /** Whether the metadata log begins too late to show a purge of the records. */
+  boolean isForgotten() {
+    return topic.isKnownOnlyAfter(newestMs);
+  }
+
+  /** Whether any lasting retention.ms can leave two replicas so far apart. */
+  boolean isOneCheckApart() throws IOException {
+    return isOneCheckApart(now);
+  }
+
+  private boolean isOneCheckApart(ReplicaConfig config) throws IOException {
+    return newestMs - endOfFirstSegmentMs(config) <= 2 * CHECK_MS;
   }
 
   private ReplicaConfig before(long changeMs) {
@@ -135,8 +159,30 @@ final class EarlierRetention {
     SegmentCursor first = new Batches(holder, holder.logStartOffset()).next();
     boolean hasDeletedAllOlder =
         holder.logStartOffset() > 0 && first != null && first.maxTimestamp() > fromMs;
+    ReplicaConfig then = before(untilMs);
     return (lastedMs >= CHECK_MS || hasDeletedAllOlder)
-        && newestMs - endOfFirstSegmentMs(before(untilMs)) <= 2 * CHECK_MS;
+        && isOneCheckApart(then)
+        && (changeMs == null || !hasMissed(then, changeMs));
+  }
+
+  /** Whether the holder has a segment that its first check after a change would have deleted. */
+  private boolean hasMissed(ReplicaConfig config, long changeMs) throws IOException {
+    RetentionRule rule = RetentionRule.of(config);
+    long endMs = Math.min(newestMs, endOfFirstSegmentMs(config));
+    if (rule.isOld(endMs, changeMs)) {
+      return true;
+    }
+    if (rule.retentionBytes() < 0) {
+      return false;
+    }
+    long laterBytes = 0;
+    Batches batches = new Batches(holder, holder.logStartOffset());
+    for (SegmentCursor batch = batches.next();
+        batch != null && batch.maxTimestamp() <= changeMs;
+        batch = batches.next()) {
+      laterBytes += batch.maxTimestamp() > endMs ? batch.length() : 0;
+    }
+    return endMs < changeMs && laterBytes >= rule.retentionBytes();
   }
 
   /** The time of the metadata snapshot that some of the settings come from; 0 without one. */

@@ -195,9 +195,10 @@ final class LogStarts {
       return Optional.empty();
     }
     List<String> assumptions = doubts(replica, holder, retention, earlier);
-    Proof proof = assumptions.isEmpty() ? Proof.PROVEN : Proof.OPEN;
-    if (!hasSign
-        && (retention.assumedSettings().isPresent() || retention.isSizeLimitUnknown())) { // h
+    boolean isUnknown =
+        !hasSign && (retention.assumedSettings().isPresent() || retention.isSizeLimitUnknown());
+    Proof proof = assumptions.isEmpty() && !isUnknown ? Proof.PROVEN : Proof.OPEN;
+    if (isUnknown && !mayBeForgottenPurge(history, retention)) { // h
       proof = Proof.NONE;
     } else if (earlier.filter(EarlierRetention.Settings::wereLasting).isPresent()) { // i
       proof = Proof.EXPIRED;
@@ -228,6 +229,13 @@ final class LogStarts {
       }
     }
     return Optional.empty();
+  }
+
+  /** An unknown retention.ms explains one retention check, and no more. */
+  private static boolean mayBeForgottenPurge(EarlierRetention history, RetentionOfStart retention)
+      throws IOException {
+    return history.isForgotten()
+        && (retention.assumedSettings().isEmpty() || !history.isOneCheckApart());
   }
 
   private static boolean hasData(SegmentCursor batch) {

@@ -52,7 +52,7 @@ record BeginningWords(Subject subject) {
                     + " is missing");
     advice.sayIf(
         unrecorded > 0,
-        "The controllers' metadata log has the recent changes of a topic's settings, so compare with --bootstrap-controller, or with a controller's log dir. For older changes, for the brokers' properties files and on ZooKeeper, ask those who manage the topic. If a lasting retention.ms or retention.bytes was raised, or delete was taken out of cleanup.policy, mute the finding with --known. Otherwise the missing beginning is confirmed.");
+        "The controllers' metadata log has the recent changes of a topic's settings, so compare with --bootstrap-controller, or with a controller's log dir and a broker's properties file (--config). For older changes, for the brokers' properties files and on ZooKeeper, ask those who manage the topic. If a lasting retention.ms or retention.bytes was raised, or delete was taken out of cleanup.policy, mute the finding with --known. Otherwise the missing beginning is confirmed.");
     return onlyAsks
         ? advice.build()
         : advice
