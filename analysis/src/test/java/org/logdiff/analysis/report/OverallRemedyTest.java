@@ -31,7 +31,7 @@ class OverallRemedyTest {
     "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, move pause save rebuild rebuild compare resume restore",
     "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, keep pause save rebuild compare resume",
     "TOMBSTONE_AT_RISK k3, k1 k2, keep pause save rebuild compare resume",
-    "DAMAGED_BATCH k2, k1 k3, move save rebuild compare restore check",
+    "DAMAGED_BATCH k2, k1 k3, move pause save rebuild compare resume restore check",
     "UNEXPLAINED_LOSS k2, k1 k3, move save rebuild compare restore",
     "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; LOST_TOMBSTONE k3, '', pause save write compare resume",
     "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', pause save choose choose compare resume",

@@ -58,7 +58,7 @@ final class StartOperator {
         .json()
         .at("/plan/steps")
         .valueStream()
-        .filter(step -> Set.of(ELECT, COPY).contains(step.at("/actions/0/type").asText()))
+        .filter(step -> Set.of(ELECT, COPY).contains(ownAction(step).path("type").asText()))
         .findFirst();
   }
 
@@ -66,7 +66,7 @@ final class StartOperator {
    * @param waiting the brokers whose plans have led to this step
    */
   private void follow(JsonNode step, Set<Integer> waiting) throws Exception {
-    JsonNode action = step.at("/actions/0");
+    JsonNode action = ownAction(step);
     if (action.path("type").asText().equals(COPY)) {
       copyTails(step.path("actions"));
       return;
@@ -75,9 +75,9 @@ final class StartOperator {
     for (int broker : nodes(action, "start")) {
       Optional<JsonNode> own = ask(broker);
       List<Integer> awaited =
-          own.map(each -> nodes(each.at("/actions/0"), "start")).orElse(List.of(broker));
+          own.map(each -> nodes(ownAction(each), "start")).orElse(List.of(broker));
       if (awaited.contains(broker)) {
-        site.stop(own.map(each -> nodes(each.at("/actions/0"), "stop")).orElse(List.of()));
+        site.stop(own.map(each -> nodes(ownAction(each), "stop")).orElse(List.of()));
         site.start(List.of(broker));
       } else if (Collections.disjoint(awaited, waiting)) {
         follow(
@@ -110,6 +110,11 @@ final class StartOperator {
         }
       }
     }
+  }
+
+  /** A step begins with its saves. */
+  private static JsonNode ownAction(JsonNode step) {
+    return step.path("actions").get(step.path("actions").size() - 1);
   }
 
   private static List<Integer> nodes(JsonNode action, String operation) {

@@ -235,8 +235,9 @@ final class PlanFollower {
         checkStart(broker, step.type().equals("rebuild-on-disk") ? step.partitions() : List.of());
       }
     } else if (command.contains("BROKER_LOG_DIRS")) {
-      Server broker = brokerOf(step);
-      runOnHost(broker, broker.logDirs().get(0), command);
+      for (Server broker : brokersOf(step, instruction.hosts())) {
+        runOnHost(broker, broker.logDirs().get(0), command);
+      }
     } else if (command.contains("BROKER_LOG_DIR")) {
       List<Server> brokers = brokersOf(step, instruction.hosts());
       List<Path> logDirs = logDirsFor(brokers, step, instruction, command);
@@ -276,6 +277,7 @@ final class PlanFollower {
       runOnce(
           answered(command)
               .replace("DIR DIR...", operator.allLogDirs())
+              .replace("export DIR...", "export " + operator.allLogDirs())
               .replaceFirst(" --json \\S+", ""),
           Map.of());
     }

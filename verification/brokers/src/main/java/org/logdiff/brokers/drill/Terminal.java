@@ -30,6 +30,7 @@ final class Terminal {
       case $1 in
         collect | explain | inspect | key | --script-step) exec '%1$s' "$@" ;;
       esac
+      [[ $1 != export || ! " $* " =~ ' --'(tails|transaction)' ' ]] || exec '%1$s' "$@"
       answers=('%2$s'/*)
       answer='%2$s'/$((100 + ${#answers[@]}))
       mkdir "$answer"
