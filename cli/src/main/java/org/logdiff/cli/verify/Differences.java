@@ -354,8 +354,12 @@ final class Differences {
   }
 
   private static String nameOf(Place action, String partition) {
-    // Earlier builds had one type for a needed write and for the offer to write.
-    return action.text("type").replace("write-for-consumers", "write-keys")
+    // Earlier builds had one type for a needed write and for the offer to write. They also offered
+    // both ways to rebuild the replica of a running broker.
+    return action
+            .text("type")
+            .replace("write-for-consumers", "write-keys")
+            .replace("rebuild-on-disk", "rebuild-by-reassignment")
         + " for "
         + partition
         + (action.text("broker").isEmpty() ? "" : " on " + action.text("broker"));

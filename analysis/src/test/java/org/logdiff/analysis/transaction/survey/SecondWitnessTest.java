@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
@@ -158,8 +159,16 @@ class SecondWitnessTest {
 
   private static void assertLeftToOwner(ComparisonReport report) {
     assertEquals(
-        List.of(Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS),
-        steps(report).stream().filter(each -> each != Note.HOLD_PRODUCER).toList(),
+        List.of(Note.SAVE_OPEN_RECORDS, Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS),
+        steps(report).stream()
+            .filter(
+                each ->
+                    !Set.of(
+                            Note.HOLD_PRODUCER,
+                            ClusterAction.PAUSE_COMPACTION,
+                            ClusterAction.RESUME_COMPACTION)
+                        .contains(each))
+            .toList(),
         report::toString);
   }
 
