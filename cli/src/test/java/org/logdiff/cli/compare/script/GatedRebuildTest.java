@@ -79,7 +79,7 @@ class GatedRebuildTest {
   @Test
   void withoutABackupTheKeysAreSavedFromTheEvidence() throws Exception {
     keepValueOnBroker2();
-    planFromCopies();
+    planFrom(collect());
     incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
     execute("yes\nyes\n").ends(0, "values in which it differed are saved", "your statement");
     incident.cluster.refusals.clear();
@@ -90,7 +90,15 @@ class GatedRebuildTest {
   void theKeysOfAStoppedBrokerAreSavedBeforeItsDirectoryIsMoved() throws Exception {
     keepValueOnBroker2();
     incident.log.setIsr(1, 3);
-    planFromCopies();
+    Path copies = collect();
+    // A broker that has served its copy counts as running.
+    Files.delete(copies.resolve("broker-2/logdiff-broker.json"));
+    Files.delete(copies.resolve("broker-2/foo-0/logdiff-replica.json"));
+    Files.createFile(copies.resolve("broker-2/.kafka_cleanshutdown"));
+    Files.writeString(
+        copies.resolve("broker-2/replication-offset-checkpoint"),
+        "0\n1\nfoo 0 " + incident.log.endOffset() + "\n");
+    planFrom(copies);
     incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
     incident.cluster.stopped.add(2);
     incident.cluster.topic("foo").isr.remove(2);
@@ -124,12 +132,19 @@ class GatedRebuildTest {
     incident.compare();
   }
 
-  private void planFromCopies() {
-    String copies = directory.resolve("the copies").toString();
-    incident.logdiff(List.of("collect", "--whole", "--bootstrap-server", SERVER, "--to", copies));
+  private Path collect() {
+    Path copies = directory.resolve("the copies");
+    incident.logdiff(List.of("collect", "--whole", "--bootstrap-server", SERVER, "--to=" + copies));
+    return copies;
+  }
+
+  private void planFrom(Path copies) {
     incident.logdiff(
         List.of(
-            copies, "--away=2", "--no-unclean-election", "--plan-script=" + tools.file("script")));
+            copies.toString(),
+            "--away=2",
+            "--no-unclean-election",
+            "--plan-script=" + tools.file("script")));
   }
 
   private void assertPutBack() throws Exception {
