@@ -26,6 +26,7 @@ public final class GenerateReplicas {
           "tombstone-every",
           "producers",
           "epochs",
+          "indexes",
           "segment-bytes",
           "codec");
   private static final Set<String> FLAGS = Set.of("lost-tombstone", "old-protocol");

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
-/** The small files of a log dir and of its partitions, as after a clean stop. */
+/** The small files of a log dir and of its partitions. */
 final class LogDirFiles {
   static final String TOPIC = "foo";
   private static final long CLUSTER = 0x6c6f67646966L;
@@ -18,6 +18,8 @@ final class LogDirFiles {
   private final Path logDir;
   private final int nodeId;
   private final long seed;
+  private final ActiveIndexes indexes;
+  private final List<Path> partitions = new ArrayList<>();
   private final List<String> ends = new ArrayList<>();
   private final List<String> cleanedTo = new ArrayList<>();
 
@@ -28,11 +30,13 @@ final class LogDirFiles {
     nodeId = replica + 1;
     logDir = options.directory().resolve("kafka" + nodeId);
     seed = options.seed();
+    indexes = options.indexes();
   }
 
   /** Makes the directory of a partition, with the files that do not depend on the log. */
   Path newPartition(String topic, int partition) throws IOException {
     Path directory = Files.createDirectories(logDir.resolve(topic + "-" + partition));
+    partitions.add(directory);
     writeLeaderEpochs(directory, List.of(0L));
     Files.writeString(
         directory.resolve("partition.metadata"), "version: 0\ntopic_id: " + topicId(topic) + "\n");
@@ -74,7 +78,7 @@ final class LogDirFiles {
     }
   }
 
-  /** Writes the files of the log dir itself. */
+  /** Writes the files of the log dir itself, when all segments are complete. */
   void write() throws IOException {
     String lines =
         "version=1\ncluster.id=%s\nnode.id=%d\ndirectory.id=%s\n"
@@ -84,8 +88,13 @@ final class LogDirFiles {
     checkpoint("recovery-point-offset-checkpoint", ends);
     checkpoint("log-start-offset-checkpoint", List.of());
     checkpoint("cleaner-offset-checkpoint", cleanedTo);
-    Files.writeString(
-        logDir.resolve(".kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":" + nodeId + "}");
+    for (Path partition : partitions) {
+      indexes.applyTo(partition);
+    }
+    if (indexes == ActiveIndexes.TRIMMED) {
+      Files.writeString(
+          logDir.resolve(".kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":" + nodeId + "}");
+    }
   }
 
   private void checkpoint(String name, List<String> entries) throws IOException {

@@ -39,7 +39,8 @@ public record ReplicaOptions(
     CompressionType codec,
     boolean losesTombstone,
     boolean usesOldProtocol,
-    int epochs) {
+    int epochs,
+    ActiveIndexes indexes) {
   /** What a record takes beside key and value, about. */
   private static final int RECORD_OVERHEAD_BYTES = 9;
 
@@ -109,6 +110,7 @@ public record ReplicaOptions(
         CompressionType.forName(arguments.text("codec", "none")),
         arguments.flag("lost-tombstone"),
         arguments.flag("old-protocol"),
-        (int) arguments.number("epochs", shape == Shape.BROKEN ? 3 : 1));
+        (int) arguments.number("epochs", shape == Shape.BROKEN ? 3 : 1),
+        ActiveIndexes.named(arguments.text("indexes", "trimmed")));
   }
 }

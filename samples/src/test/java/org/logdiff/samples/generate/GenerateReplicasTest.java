@@ -70,6 +70,21 @@ class GenerateReplicasTest {
     assertNotEquals(bytes("a"), bytes("c"));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"SPARSE", "FILLED"})
+  void aRunningBrokerPreallocatesOnlyItsActiveIndexes(ActiveIndexes indexes) throws IOException {
+    GenerateReplicas.generate(options("a", Shape.EQUAL, "--indexes", indexes.name()));
+    Path broker = directory.resolve("a/kafka1");
+    List<Path> logs = logs(broker);
+    for (Path log : logs) {
+      boolean isActive = log.equals(logs.get(logs.size() - 1));
+      String base = log.toString().replaceFirst("log$", "");
+      assertEquals(isActive, Files.size(Path.of(base + "index")) == 10_485_760);
+      assertEquals(isActive, Files.size(Path.of(base + "timeindex")) == 10_485_756);
+    }
+    assertTrue(Files.notExists(broker.resolve(".kafka_cleanshutdown")));
+  }
+
   @Test
   void eachBrokenPartitionHasItsLeaderEpochs() throws IOException {
     GenerateReplicas.generate(options("a", Shape.BROKEN, "--partitions", "2", "--epochs", "40"));

@@ -94,6 +94,9 @@ final class Programs {
     programs.add(logdiff("quick check", "check", "--quick", replicas.broker(2).toString()));
     programs.add(logdiff(START, "start", replicas.broker(2).toString()));
     programs.add(logdiff(TXNS, "txns", replicas.broker(2).toString()));
+    programs.add(
+        logdiff("collect of one broker", "collect", replicas.broker(2).toString(), "--to")
+            .withTemporaryTarget("slim"));
     programs.add(md5sum(MD5SUM_OF_ONE, replicas.broker(2).toString()));
     programs.add(cmp(replicas));
     programs.add(md5sum(MD5SUM, brokers));

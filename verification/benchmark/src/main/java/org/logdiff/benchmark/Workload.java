@@ -80,6 +80,18 @@ enum Workload {
       2_000,
       "2,000 partitions like changelog, with the cluster metadata and both coordinators' topics",
       "--shape cluster"),
+  /** The scale is that of the count of partitions, beside the 101 of the internal topics. */
+  STOPPED(58, "as cluster, with 159 small partitions in all", "--shape cluster --records 500"),
+  /** What the zeros cost shows beside {@link #STOPPED}. */
+  RUNNING(
+      STOPPED.count,
+      "as stopped, with the sparse, preallocated indexes of running brokers",
+      STOPPED.options + " --indexes sparse"),
+  /** It takes 9 GiB of disk. */
+  RUNNING_COPY(
+      STOPPED.count,
+      "as running, in a copy that has filled in the zeros",
+      STOPPED.options + " --indexes filled"),
 
   /** The scale is that of the entries in each partition of the coordinators' topics. */
   BUSY(
@@ -167,7 +179,7 @@ enum Workload {
   /** Arguments for the generator, without the directory. */
   List<String> options(double scale) {
     List<String> all = new ArrayList<>(List.of(options.split(" ")));
-    boolean countsPartitions = this == CLUSTER || this == BROKEN;
+    boolean countsPartitions = options.startsWith(CLUSTER.options) || this == BROKEN;
     all.add(countsPartitions ? "--partitions" : "--records");
     all.add(Long.toString(Math.max(countsPartitions ? 1 : 10_000, Math.round(count * scale))));
     if (this == MANY_EPOCHS) {
