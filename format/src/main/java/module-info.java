@@ -20,6 +20,8 @@ module org.logdiff.format {
   exports org.logdiff.format.message;
   exports org.logdiff.format.pattern to
       org.logdiff.analysis;
+  exports org.logdiff.format.preallocation to
+      org.logdiff.analysis;
   exports org.logdiff.format.snapshot;
   exports org.logdiff.format.privacy to
       org.logdiff.analysis;

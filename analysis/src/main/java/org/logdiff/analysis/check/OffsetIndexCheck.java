@@ -33,6 +33,7 @@ final class OffsetIndexCheck implements IndexCheck {
           LogFileName.Kind.OFFSET_INDEX,
           OffsetIndex.ENTRY_SIZE_BYTES,
           OffsetIndex::read,
+          OffsetIndex::decode,
           OffsetIndex::entryCount,
           OffsetIndex::preallocatedCount);
 

@@ -115,6 +115,7 @@ final class PartitionCheckup {
       notes.removeIf(note -> isTold(note, damaged));
       notes.addAll(damaged.notes(replica.name()));
       notes.addAll(unread.notes());
+      findings.unreadIndexTail().ifPresent(notes::add);
       Copying.noteOn(whole).ifPresent(notes::add);
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 
 /** Takes the findings about one replica: of each kind the first ones, the rest counted. */
 final class ReplicaFindings {
@@ -18,6 +20,7 @@ final class ReplicaFindings {
   private final List<Finding> listed = new ArrayList<>();
   private final Map<FindingKind, Integer> counts = new EnumMap<>(FindingKind.class);
   private long notListed;
+  private boolean hasUnreadIndexTail;
 
   ReplicaFindings(CheckContext context) {
     this.context = context;
@@ -54,6 +57,18 @@ final class ReplicaFindings {
   /** Those listed, in the order in which they were found. */
   List<Finding> listed() {
     return List.copyOf(listed);
+  }
+
+  void noteUnreadIndexTail() {
+    hasUnreadIndexTail = true;
+  }
+
+  Optional<NotExamined> unreadIndexTail() {
+    return hasUnreadIndexTail
+        ? Optional.of(
+            new NotExamined(
+                context.name(), "preallocated index space", "Kafka does not read it", false))
+        : Optional.empty();
   }
 
   long notListed() {

@@ -3,11 +3,16 @@ package org.logdiff.analysis.check;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.preallocation.ZeroTail;
 
 /**
  * The offset or time index of a segment as a check meets it, whatever the log says.
@@ -24,6 +29,7 @@ record SegmentIndex<T>(Path file, Optional<T> content, Optional<T> damaged, bool
       LogFileName.Kind fileKind,
       int entrySizeBytes,
       Reader<T> reader,
+      Function<byte[], Decoded<T>> decoder,
       ToIntFunction<T> entryCount,
       ToIntFunction<T> preallocatedCount) {}
 
@@ -49,9 +55,13 @@ record SegmentIndex<T>(Path file, Optional<T> content, Optional<T> damaged, bool
       return new SegmentIndex<>(file, Optional.empty(), Optional.empty(), false);
     }
     boolean isActive = context.isActive(segment);
-    Decoded<T> read = kind.reader().read(context.replica().view(), file);
+    boolean isComplete = !isActive || context.replica().copy().wasStoppedCleanly();
+    Decoded<T> read =
+        isComplete
+            ? kind.reader().read(context.replica().view(), file)
+            : readEntries(findings, file, kind);
     if (!read.isIntact()) {
-      if (!isActive || context.replica().copy().wasStoppedCleanly()) {
+      if (isComplete) {
         findings.add(DamagedIndex.draft(findings, file, read.damages()));
         return new SegmentIndex<>(file, Optional.empty(), read.value(), false);
       }
@@ -65,5 +75,19 @@ record SegmentIndex<T>(Path file, Optional<T> content, Optional<T> damaged, bool
       findings.add(DamagedIndex.zeros(findings, file, entries, zeros, kind.entrySizeBytes()));
     }
     return new SegmentIndex<>(file, Optional.of(content), Optional.empty(), endsInZeros);
+  }
+
+  /** A broker never uses what follows the entries, and rebuilds this index after a crash. */
+  private static <T> Decoded<T> readEntries(ReplicaFindings findings, Path path, Kind<T> kind)
+      throws IOException {
+    EvidenceView view = findings.context().replica().view();
+    try (ReadOnlyFile file = view.open(path)) {
+      OptionalLong end = ZeroTail.presumedStart(file);
+      if (end.isPresent() && file.sizeBytes() <= OffsetIndex.LIMIT_BYTES) {
+        findings.noteUnreadIndexTail();
+        return kind.decoder().apply(ZeroTail.shortened(file, end.getAsLong()));
+      }
+    }
+    return kind.reader().read(view, path);
   }
 }

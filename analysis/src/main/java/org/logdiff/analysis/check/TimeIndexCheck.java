@@ -27,6 +27,7 @@ final class TimeIndexCheck implements IndexCheck {
           LogFileName.Kind.TIME_INDEX,
           TimeIndex.ENTRY_SIZE_BYTES,
           TimeIndex::read,
+          TimeIndex::decode,
           TimeIndex::entryCount,
           TimeIndex::preallocatedCount);
 

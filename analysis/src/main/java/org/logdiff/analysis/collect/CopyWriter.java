@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -21,6 +22,7 @@ import org.logdiff.analysis.replica.slim.SpanMap;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.preallocation.ZeroTail;
 
 /** Writes the files of one log dir's slim copy, and lists them for its manifest. */
 final class CopyWriter {
@@ -28,9 +30,6 @@ final class CopyWriter {
       ("This is a slim copy, made by logdiff collect: " + SlimCopy.WARNING + ".\n")
           .getBytes(StandardCharsets.UTF_8);
   private static final int LONGEST_SMALL_FILE_BYTES = 1 << 30;
-
-  /** A whole number of entries of both kinds of index. */
-  private static final byte[] ZERO_ENTRIES = new byte[24 * 2048];
 
   private final ArchiveSink archive;
   private final String root;
@@ -80,14 +79,18 @@ final class CopyWriter {
         continue;
       }
       if (!OpenedDirectory.holdsBatches(file.name().kind())) {
-        small(folder, file);
+        small(folder, file, directory.isAppendedTo(file));
         continue;
       }
       long before = doneBytes;
       byte[] spans = log(folder + name, file, treatment, bytes -> progress.accept(before + bytes));
       OpenedDirectory.Opened index = left.remove(name.replace(".log", ".index"));
       if (index != null) {
-        index(folder + index.name(), index, new SpanMap(spans));
+        index(
+            folder + index.name(),
+            index,
+            contentOf(index, directory.isAppendedTo(index)),
+            new SpanMap(spans));
       }
       doneBytes += file.file().sizeBytes();
       progress.accept(doneBytes);
@@ -96,7 +99,12 @@ final class CopyWriter {
 
   /** Copies a file that holds no records. */
   void small(String folder, OpenedDirectory.Opened file) throws IOException {
-    byte[] bytes = contentOf(file);
+    small(folder, file, false);
+  }
+
+  private void small(String folder, OpenedDirectory.Opened file, boolean isAppendedTo)
+      throws IOException {
+    byte[] bytes = contentOf(file, isAppendedTo);
     add(folder + file.name(), bytes.length, file, out -> out.write(bytes));
   }
 
@@ -134,8 +142,8 @@ final class CopyWriter {
     return result.spans();
   }
 
-  private void index(String name, OpenedDirectory.Opened index, SpanMap spans) throws IOException {
-    byte[] bytes = contentOf(index);
+  private void index(String name, OpenedDirectory.Opened index, byte[] bytes, SpanMap spans)
+      throws IOException {
     if (bytes.length > 0) {
       own(SlimCopy.DIRECTORY + "/" + name, bytes);
     }
@@ -152,7 +160,8 @@ final class CopyWriter {
    * Without most of the zeros that brokers preallocate in an index. A broker may have trimmed it
    * since it was opened.
    */
-  private static byte[] contentOf(OpenedDirectory.Opened opened) throws IOException {
+  private static byte[] contentOf(OpenedDirectory.Opened opened, boolean isAppendedTo)
+      throws IOException {
     ReadOnlyFile file = opened.file();
     if (file.sizeBytes() > LONGEST_SMALL_FILE_BYTES) {
       throw new IOException(
@@ -164,14 +173,8 @@ final class CopyWriter {
     int size = (int) file.sizeBytes();
     if (opened.name().kind() == LogFileName.Kind.OFFSET_INDEX
         || opened.name().kind() == LogFileName.Kind.TIME_INDEX) {
-      byte[] block = new byte[Math.min(size, ZERO_ENTRIES.length)];
-      int end = size;
-      while (end >= ZERO_ENTRIES.length
-          && file.read(block, 0, block.length, end - block.length) >= 0
-          && Arrays.equals(block, ZERO_ENTRIES)) {
-        size = end;
-        end -= block.length;
-      }
+      OptionalLong end = isAppendedTo ? ZeroTail.presumedStart(file) : OptionalLong.empty();
+      return ZeroTail.shortened(file, end.isPresent() ? end.getAsLong() : ZeroTail.start(file));
     }
     byte[] bytes = new byte[size];
     int read = file.read(bytes, 0, size, 0);

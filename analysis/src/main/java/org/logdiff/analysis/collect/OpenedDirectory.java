@@ -15,6 +15,7 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.layout.SegmentFiles;
 
 /**
  * A partition directory with all its files open, so that a running broker takes nothing away.
@@ -24,7 +25,11 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * @param isSteady false if its segments changed at every try
  */
 record OpenedDirectory(
-    PartitionDirectoryName name, PartitionDirectory listing, List<Opened> files, boolean isSteady)
+    PartitionDirectoryName name,
+    PartitionDirectory listing,
+    List<Opened> files,
+    boolean isSteady,
+    boolean wasStoppedCleanly)
     implements Closeable {
   private static final int TRIES = 10;
 
@@ -57,7 +62,9 @@ record OpenedDirectory(
         boolean isSteady = ReplicaOpener.hasSameSegments(before.get(), after.get());
         isKept = isSteady || attempt == TRIES;
         if (isKept) {
-          return Optional.of(new OpenedDirectory(name, after.get(), files, isSteady));
+          return Optional.of(
+              new OpenedDirectory(
+                  name, after.get(), files, isSteady, logDir.stoppedCleanly().orElse(false)));
         }
       } finally {
         if (!isKept) {
@@ -69,6 +76,14 @@ record OpenedDirectory(
 
   static boolean holdsBatches(LogFileName.Kind kind) {
     return kind == LogFileName.Kind.LOG || kind == LogFileName.Kind.KRAFT_SNAPSHOT;
+  }
+
+  /** Whether a file belongs to the active segment of a broker that runs or has crashed. */
+  boolean isAppendedTo(Opened file) {
+    List<SegmentFiles> segments = listing.segments();
+    return !wasStoppedCleanly
+        && !segments.isEmpty()
+        && file.name.offset().equals(segments.get(segments.size() - 1).log().name().offset());
   }
 
   long logBytes() {

@@ -1,5 +1,6 @@
 package org.logdiff.format.index;
 
+import java.util.Arrays;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.damage.Damages;
 
@@ -12,9 +13,15 @@ import org.logdiff.format.damage.Damages;
  */
 record EntrySlots(int used, int preallocated) {
 
+  private static final byte[] ZEROS = new byte[4096];
+
   static EntrySlots of(byte[] bytes, int entrySizeBytes) {
     int slots = bytes.length / entrySizeBytes;
     int used = slots;
+    int step = ZEROS.length / entrySizeBytes;
+    while (used >= step && isZero(bytes, (used - step) * entrySizeBytes, step * entrySizeBytes)) {
+      used -= step;
+    }
     while (used > 0 && isZero(bytes, (used - 1) * entrySizeBytes, entrySizeBytes)) {
       used--;
     }
@@ -36,11 +43,6 @@ record EntrySlots(int used, int preallocated) {
   }
 
   private static boolean isZero(byte[] bytes, int from, int length) {
-    for (int i = from; i < from + length; i++) {
-      if (bytes[i] != 0) {
-        return false;
-      }
-    }
-    return true;
+    return Arrays.equals(bytes, from, from + length, ZEROS, 0, length);
   }
 }

@@ -30,6 +30,7 @@ public final class SlimJson {
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .registerModule(
               new SimpleModule()
+                  .addSerializer(String.class, new TextWriter())
                   .addSerializer(Path.class, ToStringSerializer.instance)
                   .addDeserializer(Path.class, new PathReader()));
 
@@ -40,20 +41,22 @@ public final class SlimJson {
    */
   public static byte[] write(Object value, UnaryOperator<String> words) throws IOException {
     return MAPPER
-        .copy()
-        .registerModule(
-            new SimpleModule()
-                .addSerializer(
-                    String.class,
-                    new JsonSerializer<String>() {
-                      @Override
-                      public void serialize(
-                          String text, JsonGenerator out, SerializerProvider provider)
-                          throws IOException {
-                        out.writeString(words.apply(text));
-                      }
-                    }))
+        .writer()
+        .withAttribute(Wording.class, new Wording(words))
         .writeValueAsBytes(value);
+  }
+
+  private record Wording(UnaryOperator<String> words) {}
+
+  private static final class TextWriter extends JsonSerializer<String> {
+    @Override
+    public void serialize(String text, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      out.writeString(
+          provider.getAttribute(Wording.class) instanceof Wording own
+              ? own.words.apply(text)
+              : text);
+    }
   }
 
   /** Changes each text, which is given with the name of its field. */
