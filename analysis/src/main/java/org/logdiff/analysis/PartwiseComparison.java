@@ -25,6 +25,7 @@ import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
@@ -178,6 +179,11 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   @Override
   public boolean hasAskedCoordinators() {
     return last.cluster().witnesses().wereCoordinatorsAsked();
+  }
+
+  @Override
+  public StateQuestions openStateQuestions() {
+    return last.cluster().witnesses().openStateQuestions();
   }
 
   @Override

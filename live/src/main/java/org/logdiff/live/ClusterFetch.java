@@ -756,6 +756,10 @@ public final class ClusterFetch implements AutoCloseable {
         .toList();
   }
 
+  OwnerSearch searchFor(Set<Long> producerIds, List<ListedPartition> state) {
+    return new OwnerSearch(brokers, copies, state, producerIds);
+  }
+
   ClusterListing listing() {
     return listing;
   }

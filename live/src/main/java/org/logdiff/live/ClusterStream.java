@@ -56,6 +56,11 @@ public final class ClusterStream {
   /** The coordinators' topics that no part has needed so far. */
   private final List<String> postponed;
 
+  private final OnDemand onDemand;
+
+  /** Whether only the suspects' partitions of {@code __transaction_state} are on the disk. */
+  private boolean hasOnlyOwners;
+
   private long fetchedAtNanos;
   private boolean hasBegun;
   private boolean isStopped;
@@ -81,6 +86,7 @@ public final class ClusterStream {
     this.partitionsInPart = partitionsInPart;
     this.fetch = fetch;
     this.schedule = schedule;
+    this.onDemand = onDemand;
     scratch = fetch.scratch();
     plan = fetch.list(schedule);
     postponed = new ArrayList<>(plan.worthPostponing(onDemand));
@@ -154,36 +160,73 @@ public final class ClusterStream {
    * Fetches the postponed topics that this part needs. If there are any, the part is deleted and
    * comes again, because {@linkplain ClusterFetch#fetchEvidence the evidence must be older}.
    *
+   * @param suspects the producer ids whose entries were asked for
    * @return whether the part comes again
    */
-  boolean repeatAfter(Predicate<String> isNeeded) throws IOException {
+  boolean repeatAfter(Predicate<String> isNeeded, Set<Long> suspects) throws IOException {
     List<String> needed = postponed.stream().filter(isNeeded).toList();
     if (needed.isEmpty()) {
       return false;
     }
     postponed.removeAll(needed);
-    List<TopicPartition> lastFirst =
-        fetch.part().stream().sorted(Comparator.reverseOrder()).toList();
-    release();
-    for (String topic : needed) {
-      fetchOrOmit(topic);
-    }
-    repeat(lastFirst);
-    fetchedAtNanos = System.nanoTime();
+    fetchBeforePart(needed, suspects);
     return true;
   }
 
+  /**
+   * Fetches all of {@code __transaction_state}, if only some of its partitions were fetched.
+   *
+   * @return whether the part comes again
+   */
+  boolean repeatAfterWholeState() throws IOException {
+    if (!hasOnlyOwners) {
+      return false;
+    }
+    hasOnlyOwners = false;
+    fetchBeforePart(List.of(CoordinatorTopics.TRANSACTION_STATE), Set.of());
+    return true;
+  }
+
+  private void fetchBeforePart(List<String> needed, Set<Long> suspects) throws IOException {
+    List<TopicPartition> lastFirst =
+        fetch.part().stream().sorted(Comparator.reverseOrder()).toList();
+    release();
+    // The findings of another part could cite files that a fetch of the whole topic replaces.
+    boolean isOnlyPart = lastFirst.size() == plan.chosen(any -> true).size();
+    for (String topic : needed) {
+      if (topic.equals(CoordinatorTopics.TRANSACTION_STATE)
+          && onDemand == OnDemand.ALL
+          && isOnlyPart
+          && fetchOwnersOf(suspects)) {
+        hasOnlyOwners = true;
+      } else {
+        fetchOrOmit(topic);
+      }
+    }
+    repeat(lastFirst);
+    fetchedAtNanos = System.nanoTime();
+  }
+
+  /** Returns whether their partitions of {@code __transaction_state} were found, and fit. */
+  private boolean fetchOwnersOf(Set<Long> suspects) throws IOException {
+    String topic = CoordinatorTopics.TRANSACTION_STATE;
+    long partBytes = plan.chosen(any -> true).stream().mapToLong(FetchEstimate::bytesOf).sum();
+    List<ListedPartition> owners =
+        fetch.searchFor(suspects, plan.evidence(topic)).run(2 * partBytes);
+    return !owners.isEmpty() && fetchToKeep(topic, owners);
+  }
+
   private void fetchOrOmit(String topic) throws IOException {
-    if (estimate.omittedTopics().contains(topic) || !fetchToKeep(topic)) {
+    if (estimate.omittedTopics().contains(topic) || !fetchToKeep(topic, plan.evidence(topic))) {
       omit(topic);
     }
   }
 
   /** Returns whether the topic fits. */
-  private boolean fetchToKeep(String topic) throws IOException {
+  private boolean fetchToKeep(String topic, List<ListedPartition> evidence) throws IOException {
     List<ListedPartition> chosen = plan.chosen(topic::equals);
     try {
-      fetch.fetchEvidence(topic, plan.evidence(topic));
+      fetch.fetchEvidence(topic, evidence);
       fetch.fetchInOrder(chosen, true);
     } catch (ScratchSpace.FullException e) {
       return false;

@@ -111,7 +111,7 @@ final class ReplicaCopies {
                     request.responseBytes(),
                     (bytes, logBytes) -> {
                       ownBytes.addAndGet(bytes);
-                      count(bytes, request);
+                      count(bytes, request.isPlanned());
                       if (ownBytes.get() > request.allowedBytes()) {
                         throw new OverBudgetException();
                       }
@@ -152,9 +152,9 @@ final class ReplicaCopies {
     return descriptions.recent(partition).partition();
   }
 
-  private void count(int bytes, Request request) throws IOException {
+  void count(int bytes, boolean isPlanned) throws IOException {
     fetchedBytes.addAndGet(bytes);
-    progress.fetched(donePartitions.get(), plannedBytes.addAndGet(request.isPlanned() ? bytes : 0));
+    progress.fetched(donePartitions.get(), plannedBytes.addAndGet(isPlanned ? bytes : 0));
     pace.spent(bytes);
   }
 

@@ -16,6 +16,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.TopicPartition;
 
 /** Fetches a part of a cluster, compares it, confirms its findings, and goes on to the next. */
@@ -44,11 +45,17 @@ public final class StreamedComparison<R> {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       Set<TopicPartition> names = Set.copyOf(part);
       ComparisonReport first = comparison.compareFirstRead(fetch.directories(), names);
-      if (stream.repeatAfter(topic -> needs(topic, first))) {
+      if (stream.repeatAfter(
+              topic -> needs(topic, first), comparison.openStateQuestions().unknownProducers())
+          || repeatsForWholeState()) {
         comparison.reject();
         continue;
       }
       ComparisonReport report = confirmed(names, first);
+      if (repeatsForWholeState()) {
+        comparison.reject();
+        continue;
+      }
       stream.repeat(comparison.accept());
       report.partitions().forEach(listener);
       Map<String, PartitionReport> reports = new HashMap<>();
@@ -81,6 +88,12 @@ public final class StreamedComparison<R> {
         || comparison.hasAskedCoordinators()
         || comparison.hasAskedSiblings()
         || (!topic.equals(CoordinatorTopics.TRANSACTION_STATE) && comparison.dependsOnGroups());
+  }
+
+  /** No answer may rest on the lack of an entry in a topic of which only a part was fetched. */
+  private boolean repeatsForWholeState() throws IOException {
+    return !comparison.openStateQuestions().equals(StateQuestions.NONE)
+        && stream.repeatAfterWholeState();
   }
 
   private static boolean hasErrorOrWarning(ComparisonReport report) {

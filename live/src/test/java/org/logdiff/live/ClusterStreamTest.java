@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,9 +50,11 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.message.InternalTopic;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -60,6 +63,7 @@ import org.logdiff.samples.Samples;
 @Tag(Effort.SLOW)
 class ClusterStreamTest {
   private static final long PLENTY_BYTES = 1L << 30;
+  private static final int STATE_PARTITIONS = 7;
   private static final String LARGE_VALUE = "v".repeat(50_000);
 
   @TempDir Path folder;
@@ -241,6 +245,81 @@ class ClusterStreamTest {
     assertEquals(answers(whole()), answers(streamed()));
   }
 
+  /** Moves the sample's only coordinator to the place of "payments" among several partitions. */
+  private void spreadCoordinators() {
+    Map<Integer, ModelReplica> own = brokers.replicas.remove(state(0));
+
+    for (int number = 0; number < STATE_PARTITIONS; number++) {
+      for (int node : own.keySet()) {
+        brokers.add(state(number), node, new ModelReplica());
+      }
+    }
+    brokers.replicas.put(state(InternalTopic.partitionFor("payments", STATE_PARTITIONS)), own);
+    brokers.extraListedBytes = partition -> partition.topic().startsWith("__") ? 1 << 20 : 0;
+    onDemand = OnDemand.ALL;
+  }
+
+  private static TopicPartition state(int number) {
+    return new TopicPartition("__transaction_state", number);
+  }
+
+  private long statePartitionsOnDisk() {
+    return IntStream.range(0, STATE_PARTITIONS)
+        .filter(number -> !stream.fetch().copies().nodesOf(state(number)).isEmpty())
+        .count();
+  }
+
+  /** The producer of table-0 hashes to another partition than the one that has its entries. */
+  @ParameterizedTest
+  @CsvSource({
+    "skipped-markers, foo-0, 1",
+    "skipped-markers, table-0, 7",
+    "lost-abort-marker-read-tv2-killed, foo-0, 1"
+  })
+  void aSuspectNeedsOnlyItsOwnCoordinator(String sample, String partition, int fetched)
+      throws IOException {
+    serve(Samples.named(sample));
+    spreadCoordinators();
+    selection = new PartitionSelection(List.of(partition), List.of());
+    ComparisonReport whole = whole();
+    assertFalse(whole.partitions().get(0).findings().isEmpty());
+
+    assertEquals(answers(whole), answers(streamed()));
+    assertEquals(fetched, statePartitionsOnDisk());
+  }
+
+  /**
+   * The producer of other-0 has no entry, and bar-0 raises the question whether any has added it.
+   */
+  @ParameterizedTest
+  @CsvSource({"other-0", "bar-0"})
+  void theLackOfAnEntryNeedsTheWholeTopic(String partition) throws IOException {
+    serve(Samples.named("skipped-markers"));
+    Map<Integer, ModelReplica> other = brokers.replicas.get(named("foo-1"));
+    Sample sample = Samples.named("lost-abort-marker-read-tv2-killed");
+    serve(sample);
+    brokers.replicas.put(named("other-0"), other);
+    loseTombstone("bar-0", 2);
+    spreadCoordinators();
+    selection = new PartitionSelection(List.of(partition), List.of());
+    List<String> expected = answers(whole());
+    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand);
+    stream.next();
+    stream.repeatAfter(
+        topic -> true,
+        Set.copyOf(
+            TransactionCoordinatorLog.readAll(sample.brokers(), 1).producerIdsOf("payments")));
+    assertEquals(1, statePartitionsOnDisk());
+
+    ComparisonReport report =
+        new StreamedComparison<>(stream, Comparison.inParts(request, Progress.NONE))
+            .run(any -> false)
+            .report();
+
+    assertEquals(expected, answers(report));
+    assertEquals(STATE_PARTITIONS, statePartitionsOnDisk());
+  }
+
   private void askForFooBesideLargeCoordinators() {
     write("__transaction_state-0", "a=*", "b=*", "c=*");
     write("__consumer_offsets-0", "a=*");
@@ -281,11 +360,11 @@ class ClusterStreamTest {
     stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand);
     List<TopicPartition> part = stream.next();
 
-    assertTrue(stream.repeatAfter(topic -> true));
+    assertTrue(stream.repeatAfter(topic -> true, Set.of()));
     brokers.fetchedBytes.clear();
 
     assertEquals(part, stream.next());
-    assertFalse(stream.repeatAfter(topic -> true));
+    assertFalse(stream.repeatAfter(topic -> true, Set.of()));
     assertEquals(Set.copyOf(part), brokers.fetchedBytes.keySet());
     assertEquals(List.of(1, 2, 3), stream.fetch().copies().nodesOf(named("__transaction_state-0")));
   }

@@ -7,17 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
+import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionLogRecord;
@@ -31,6 +34,8 @@ final class StateTopic {
   private final List<StatePartition> partitions;
   private final Map<Integer, StateCoverage> coverage = new ConcurrentHashMap<>();
   private final List<NotExamined> notes = new ArrayList<>();
+  private final Set<Long> unknownProducers = ConcurrentHashMap.newKeySet();
+  private volatile boolean wasSearched;
 
   /**
    * Reads the topic, for questions about some producer ids.
@@ -115,11 +120,26 @@ final class StateTopic {
         updateCoverage(partition);
       }
     }
+    if (found.isEmpty()) {
+      unknownProducers.add(producerId);
+    }
     return found.stream().reduce(ProducerHistory::inconsistent);
   }
 
+  StateQuestions openQuestions() {
+    return new StateQuestions(unknownProducers, wasSearched);
+  }
+
+  private boolean hasAny(Predicate<ProducerIndex> test) {
+    boolean isFound = partitions.stream().map(StatePartition::index).anyMatch(test);
+    if (!isFound) {
+      wasSearched = true;
+    }
+    return isFound;
+  }
+
   boolean hasProducers() {
-    return partitions.stream().anyMatch(each -> each.index().size() > 0);
+    return hasAny(index -> index.size() > 0);
   }
 
   /** By the number of each partition of the topic that a log dir has. */
@@ -129,11 +149,12 @@ final class StateTopic {
 
   /** Whether an entry has a partition among those of its transaction. */
   boolean names(TopicPartition partition) {
-    return partitions.stream().anyMatch(each -> each.index().in(partition).count() > 0);
+    return hasAny(index -> index.in(partition).count() > 0);
   }
 
   /** Selects producer ids, in order, and reads their entries together. */
   LongStream suspects(Function<ProducerIndex, LongStream> selection) {
+    wasSearched = true;
     partitions.forEach(each -> each.load(selection.apply(each.index())));
     return partitions.stream()
         .map(StatePartition::index)

@@ -15,6 +15,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
+import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -119,6 +120,13 @@ public final class TransactionCoordinatorLog {
   /** Null if no entry is left. */
   private ProducerHistory history(long producerId) {
     return histories.of(producerId).orElse(null);
+  }
+
+  /** What the callers so far could have learnt from further partitions of the topic. */
+  @Internal
+  @SuppressWarnings("exports")
+  public StateQuestions openQuestions() {
+    return topic.openQuestions();
   }
 
   /** What was not read, and why. */

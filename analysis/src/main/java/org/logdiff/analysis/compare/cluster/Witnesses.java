@@ -61,6 +61,7 @@ import org.logdiff.analysis.witness.alignment.DataInLog;
 import org.logdiff.analysis.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.witness.copy.BrokerCopies;
+import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -437,6 +438,10 @@ public final class Witnesses {
   /** Whether a question was put to {@code __transaction_state}, with or without an answer. */
   public synchronized boolean wereCoordinatorsAsked() {
     return coordinator != null;
+  }
+
+  public synchronized StateQuestions openStateQuestions() {
+    return coordinator == null ? StateQuestions.NONE : coordinator.openQuestions();
   }
 
   /** Takes over what other witnesses have read of the same {@code __transaction_state}. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -39,6 +40,9 @@ public interface ComparisonInParts<R> {
 
   /** Whether the last comparison has looked into {@code __transaction_state}, even in vain. */
   boolean hasAskedCoordinators();
+
+  /** What the fetched partitions of {@code __transaction_state} could not answer. */
+  StateQuestions openStateQuestions();
 
   /** Whether any committed offset could change the result of the last comparison. */
   boolean dependsOnGroups();

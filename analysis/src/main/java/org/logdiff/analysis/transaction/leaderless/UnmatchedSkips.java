@@ -48,6 +48,9 @@ public record UnmatchedSkips(LostOnAllJudge evidence, List<LostOnAll> losses) {
     evidence.history().skips().stream()
         .filter(line -> line.time() != null && !cited.contains(line.place()))
         .forEach(line -> byMs.putIfAbsent(line.time().ms(), line));
+    if (byMs.isEmpty()) {
+      return List.of();
+    }
     evidence
         .log()
         .producerIdsIn(evidence.partition())
