@@ -438,6 +438,13 @@ class LauncherIT {
   }
 
   @Test
+  void theZerosOfTimeIndexesDoNotCountAsLogs() throws Exception {
+    Path partition = Files.createDirectories(folder.resolve("logs/foo-0"));
+    Files.write(partition.resolve("0".repeat(20) + ".timeindex"), new byte[40 << 20]);
+    assertFalse(usesSecondCompiler("collect", partition.getParent().toString()));
+  }
+
+  @Test
   void largeTextLogsGetTheSecondCompiler() throws Exception {
     Path log = Files.write(folder.resolve("server.log.gz"), new byte[100]);
     assertFalse(usesSecondCompiler("--broker-logs", log.toString()));
