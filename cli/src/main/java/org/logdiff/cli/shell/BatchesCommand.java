@@ -122,7 +122,10 @@ abstract class BatchesCommand extends SessionCommand {
           .say(
               "Up to %d are listed, from %s. '%s N' lists N."
                   .formatted(wanted.most(), first >= 0 ? "offset " + first : "the start", name));
-    } else if (offsets == null && first > 0) {
+    }
+    if (offsets == null
+        && first > 0
+        && (wanted.most() == Integer.MAX_VALUE || !wanted.takesEveryBatch())) {
       session()
           .console()
           .advise(

@@ -82,6 +82,18 @@ class WholeAnswersTest {
   }
 
   @Test
+  void aFilterOnTheScreenSaysHowToSearchBeforeTheCurrentOffset() {
+    TestConsole screen = new TestConsole(true, Map.of());
+    Program.run(
+        screen.console,
+        "shell",
+        cluster.toString(),
+        "-c",
+        "cd foo-0; goto end; batches --differing");
+    says(screen.out() + screen.err(), "'--offsets 0..'");
+  }
+
+  @Test
   void markersAreChosenByTypeAndProducer() {
     String aborts = Sessions.run(LOST_ABORT, "cd foo-0; markers --kind abort --differing").out();
     assertTrue(aborts.contains("MISSING") && !aborts.contains("COMMIT"), aborts);
