@@ -131,10 +131,35 @@ class CleanerAgreementTest {
         run("clean", broker(1), "-p", "foo-0", "--suppose-pass", "--records"),
         "but retention deletes it");
     says(run("clean", broker(1), broker(2), "-p", "foo-0", "--explain=1"), "deleted by retention");
+    says(run("clean", broker(1), broker(2), "-p", "foo-0"), deletes);
     says(run("key", "gone", broker(1)), deletes);
     says(run("key", "key-1", broker(1)), deletes);
     says(run("usage", broker(1)), "2 segments lie beyond retention.ms");
     assertFalse(run("key", "key-4", broker(1)).contains(deletes));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"working", "stalled", "off"})
+  void aLaterDeletionHasATimeOnlyIfTheCleanerWorks(String cleaner) throws IOException {
+    for (int node : List.of(1, 2)) {
+      write(node, "foo-0", cleaner.equals("stalled") ? 4 : 0);
+    }
+    settings.clear();
+    settings.addAll(
+        List.of(
+            "cleanup.policy=compact,delete",
+            "retention.ms=" + 20 * DAY_MS,
+            "log.cleaner.enable=" + !cleaner.equals("off")));
+    for (String said :
+        List.of(
+            run("clean", broker(1), "-p", "foo-0"),
+            run("clean", broker(1), broker(2), "-p", "foo-0", "--key=gone"))) {
+      says(
+          said,
+          cleaner.equals("working")
+              ? "it deletes the records below offset 2 at"
+              : "It deletes nothing until the cleaner works");
+    }
   }
 
   @Test

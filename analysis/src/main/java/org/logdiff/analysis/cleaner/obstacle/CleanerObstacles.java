@@ -189,13 +189,9 @@ public final class CleanerObstacles {
    * @throws IOException if the medium fails
    */
   public Optional<Obstacle> retention() throws IOException {
-    if (CleanerSettings.switchedOffBy(config).isPresent() || missedPass().isPresent()) {
-      return retention.next("That happens once the cleaner works on this partition again.");
-    }
     return retention.next(
-        range.choice().isPass() && expiredBelow().orElse(0) < log.logEndOffset()
-            ? "That is due now. A pass that comes first can move that offset, because it shrinks and merges segments."
-            : "That is due now.");
+        CleanerSettings.switchedOffBy(config).isEmpty() && missedPass().isEmpty(),
+        range.choice().isPass());
   }
 
   private Optional<Obstacle> heldByTransaction() {

@@ -57,9 +57,10 @@ final class CompactedRetention implements RetentionRule.Segments {
   /**
    * The next deletion, now or later.
    *
-   * @param outlook when a deletion that is due happens
+   * @param isCleanerWorking whether the cleaner, whose thread deletes the segments, takes this log
+   * @param isPassDue whether compaction may come first
    */
-  Optional<Obstacle> next(String outlook) throws IOException {
+  Optional<Obstacle> next(boolean isCleanerWorking, boolean isPassDue) throws IOException {
     int due = goneAt(atMs);
     if (expiredBelow().isPresent()) {
       List<String> limits =
@@ -74,7 +75,11 @@ final class CompactedRetention implements RetentionRule.Segments {
               bytes(due),
               "Retention deletes %s by %s, including the latest values of keys."
                   .formatted(records(due), Words.or(limits)),
-              outlook));
+              !isCleanerWorking
+                  ? "That happens once the cleaner works on this partition again."
+                  : isPassDue && endOffset(due - 1) < log.logEndOffset()
+                      ? "That is due now. A pass that comes first can move that offset, because it shrinks and merges segments."
+                      : "That is due now."));
     }
     OptionalLong laterMs =
         due < count() ? rule.oldFromMs(largestTimestampMs(due)) : OptionalLong.empty();
@@ -87,8 +92,10 @@ final class CompactedRetention implements RetentionRule.Segments {
                 bytes(later),
                 "Retention also deletes the records that compaction keeps, by %s."
                     .formatted(Figures.setting(config.value(ConfigKey.RETENTION_MS))),
-                "If the segments stay as they are, it deletes %s at %s."
-                    .formatted(records(later), UtcTime.of(laterMs.getAsLong()))));
+                isCleanerWorking
+                    ? "If the segments stay as they are, it deletes %s at %s."
+                        .formatted(records(later), UtcTime.of(laterMs.getAsLong()))
+                    : "It deletes nothing until the cleaner works on this partition again."));
   }
 
   private String records(int segments) {

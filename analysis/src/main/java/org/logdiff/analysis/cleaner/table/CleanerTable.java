@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.cleaner.fate.RecordType;
 import org.logdiff.analysis.cleaner.fate.Ruling;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
@@ -26,6 +27,7 @@ public record CleanerTable(
    *
    * @param stalledSinceMs since when a pass has been due; null unless the cleaner has stalled
    * @param hasRetention whether {@code cleanup.policy} has {@code delete}
+   * @param nextDeletion what retention deletes next of a compacted log
    * @param assumedSettings the names of the settings that the forecasts use and no evidence
    *     confirms
    * @param missingEvidence files that the cleaner uses and that may not have been copied
@@ -39,6 +41,7 @@ public record CleanerTable(
       long lastStableOffset,
       long deleteRetentionMs,
       boolean hasRetention,
+      Optional<Obstacle> nextDeletion,
       List<String> assumedSettings,
       List<EvidenceKind> missingEvidence) {}
 

@@ -135,10 +135,8 @@ public final class CleanerTables {
         Forecasts cleaner = CleanerReplay.forecasts(log, config, request.atMs());
         CleanerObstacles obstacles = new CleanerObstacles(replica, log, settings, request.atMs());
         NextPass next = nextPass(obstacles, settings, cleaner.isBlocked());
-        Long stalledSinceMs =
-            next == NextPass.STALLED ? obstacles.missedPass().orElseThrow().sinceMs() : null;
         columns.add(
-            column(shown.replicas().get(i).name(), replica, log, settings, next, stalledSinceMs));
+            column(shown.replicas().get(i).name(), replica, log, settings, next, obstacles));
         long expiredBelow = obstacles.expiredBelow().orElse(0);
         Map<Long, Forecast> own = new HashMap<>(cleaner.of(offsets, bytesRead));
         own.replaceAll((offset, forecast) -> offset < expiredBelow ? forecast.expired() : forecast);
@@ -216,16 +214,18 @@ public final class CleanerTables {
       LogState log,
       ReplicaConfig settings,
       NextPass next,
-      Long stalledSinceMs) {
+      CleanerObstacles obstacles)
+      throws IOException {
     return new Column(
         name,
         next,
-        stalledSinceMs,
+        next == NextPass.STALLED ? obstacles.missedPass().orElseThrow().sinceMs() : null,
         log.logStartOffset(),
         log.logEndOffset(),
         log.lastStableOffset(),
         settings.longValue(ConfigKey.DELETE_RETENTION_MS),
         settings.isDeleted(),
+        obstacles.retention(),
         Stream.concat(
                 DECIDING_SETTINGS.stream(),
                 settings.isCompacted() && settings.isDeleted()

@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.cleaner;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -191,11 +192,27 @@ public record CleanerGrid(
         + (row.isOffsetInferred() ? CellWords.INFERRED : "");
   }
 
+  /** Retention can come before the passes that the cells forecast. */
+  private static List<String> nextDeletions(CleanerTable table) {
+    Map<String, List<String>> replicas = new LinkedHashMap<>();
+    for (Column column : table.columns()) {
+      column
+          .nextDeletion()
+          .map(next -> next.why() + " " + next.outlook())
+          .ifPresent(
+              words ->
+                  replicas.computeIfAbsent(words, any -> new ArrayList<>()).add(column.replica()));
+    }
+    return replicas.entrySet().stream()
+        .map(each -> "On " + Words.and(each.getValue()) + ": " + each.getKey())
+        .toList();
+  }
+
   private static List<String> notes(CleanerTable table) {
     List<Row> rows = table.sections().stream().flatMap(section -> section.rows().stream()).toList();
     List<Fate> fates =
         rows.stream().flatMap(row -> row.cells().stream()).map(Ruling::fate).toList();
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(nextDeletions(table));
     if (fates.stream().anyMatch(Fate::isInferred)
         || rows.stream().anyMatch(Row::isOffsetInferred)) {
       notes.add(
