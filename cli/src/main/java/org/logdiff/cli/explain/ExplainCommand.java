@@ -59,7 +59,7 @@ public final class ExplainCommand implements Callable<Integer> {
   @Option(
       names = "--produce-program",
       description =
-          "Print the Java program that produces a JSON export again, without the records that the log has. logdiff does not run the program.")
+          "Print the Java program that produces the records of a JSON export that the log lacks.")
   private boolean produceProgram;
 
   @Mixin private FormOptions form;

@@ -37,8 +37,8 @@ final class ExportWords {
   private static Advice incomplete() {
     return new AdviceBuilder("Go on only if you can do without the refused records")
         .say(
-            "This format cannot hold all records. The JSON export has them all, and a producer of"
-                + " your own can send them (docs/reference/export.md has one). logdiff salvage"
+            "This format cannot hold all records. The JSON export has them all, and the program of"
+                + " logdiff explain --produce-program sends them. logdiff salvage"
                 + " keeps them too, but needs a stop of every broker that has the partition.")
         .build();
   }
