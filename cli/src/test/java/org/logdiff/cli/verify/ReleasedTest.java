@@ -84,6 +84,18 @@ class ReleasedTest {
     return recorded("{evidence*,export,ticket,incident}.json");
   }
 
+  static List<Path> reportsOnCopies() throws IOException {
+    return recorded("{running,structured}/{evidence,incident}.json");
+  }
+
+  static List<Path> copiesOfRunningBrokers() throws IOException {
+    return recorded("running/copies");
+  }
+
+  static List<Path> tablesWithStructuredKeys() throws IOException {
+    return recorded("structured/table.csv");
+  }
+
   static List<Path> disputedKeys() throws IOException {
     return recorded("disputed-keys.jsonl");
   }
@@ -208,6 +220,99 @@ class ReleasedTest {
         file.endsWith("evidence-of-marker.json") || file.endsWith("ticket.json") ? STUCK : LOST;
     String said = succeeding("verify-evidence", file.toString(), "samples/captured/" + sample);
     assertTrue(said.contains("The report is verified."), said);
+  }
+
+  @ParameterizedTest
+  @MethodSource("reportsOnCopies")
+  void reportsHoldAgainstTheCopiesOfTheirRelease(Path file) {
+    assertVerified(file);
+  }
+
+  @Test
+  void aReportMayOfferToRebuildOnTheDiskOfARunningBroker() throws IOException {
+    Path file = Released.file("3548fc2f/running/evidence.json");
+    assertTrue(Files.readString(file).contains("rebuild-on-disk"));
+    assertFalse(reportOn(file.resolveSibling("copies")).toString().contains("rebuild-on-disk"));
+    assertVerified(file);
+  }
+
+  @Test
+  void aReportMayLeaveMoreOffsetsOpenForATombstone() throws IOException {
+    Path file = Released.file("3548fc2f/structured/evidence.json");
+    assertEquals("[[[1,1],[3,3]], [[1,1],[3,4]]]", candidates(MAPPER.readTree(file.toFile())));
+    assertEquals("[[[3,3]], [[3,4]]]", candidates(reportOn(file.resolveSibling("copies"))));
+    assertVerified(file);
+  }
+
+  private static String candidates(JsonNode report) {
+    return report
+        .path("partitions")
+        .valueStream()
+        .map(each -> each.at("/findings/0/candidateOffsets"))
+        .toList()
+        .toString();
+  }
+
+  private static JsonNode reportOn(Path copies) throws IOException {
+    return MAPPER.readTree(ending(1, copies.toString(), "--json", "-"));
+  }
+
+  private static void assertVerified(Path report) {
+    String said =
+        succeeding(
+            "verify-evidence", report.toString(), report.resolveSibling("copies").toString());
+    assertTrue(said.contains("The report is verified."), said);
+  }
+
+  @ParameterizedTest
+  @MethodSource("copiesOfRunningBrokers")
+  void slimCopiesStillShowThatTheirBrokerWasRunning(Path copies) {
+    TestConsole test = new TestConsole();
+    Program.run(test.console, "start", copies.resolve("kafka2.tar.zst").toString(), "--verbose");
+    String said = (test.out() + test.err()).replaceAll("\\s+", " ");
+    assertTrue(said.contains("its files changed while logdiff collect read them"), said);
+  }
+
+  /** Owners can take days to answer, and logdiff may be upgraded in that time. */
+  @ParameterizedTest
+  @MethodSource("tablesWithStructuredKeys")
+  void aFilledTableDecidesStructuredKeys(Path table, @TempDir Path work) throws IOException {
+    String filled =
+        Files.readString(table)
+            .replace(",,delete,orders,0,", ",keep 0,delete,orders,0,")
+            .replace(",,delete,orders,1,", ",delete,delete,orders,1,")
+            .replace(",,,orders,", ",keep,,orders,");
+    assertTrue(filled.contains(",key.order_id,key.day,"), filled);
+    Files.copy(table.resolveSibling("saved.jsonl"), work.resolve("saved.jsonl"));
+    Files.writeString(work.resolve("scope"), "orders 0 5 - 1\norders 1 6 - 1\n");
+    decide(table, work, "--answer=" + Files.writeString(work.resolve("filled.csv"), filled));
+    decide(table, work, "--approve=" + Files.readString(work.resolve("unapproved")));
+
+    List<String> decided = new ArrayList<>();
+    for (String line : Files.readAllLines(work.resolve("decided"))) {
+      String[] row = line.split("\t");
+      decided.add(
+          row[4]
+              + " "
+              + (row.length == 6
+                  ? row[5]
+                  : new String(Base64.getDecoder().decode(row[6]), StandardCharsets.UTF_8)));
+    }
+    assertEquals(
+        List.of(RecordedCluster.key(0) + " saved", RecordedCluster.key(1) + " delete"), decided);
+  }
+
+  private static void decide(Path table, Path work, String option) {
+    succeeding(
+        ScriptStep.OPTION,
+        "decide",
+        "--saved=" + work.resolve("saved.jsonl"),
+        "--work=" + work,
+        "--store=" + work.resolve("store"),
+        "--writes=all",
+        "--copies=" + table.resolveSibling("copies"),
+        "--keys=" + table.resolveSibling("keys"),
+        option);
   }
 
   @Test

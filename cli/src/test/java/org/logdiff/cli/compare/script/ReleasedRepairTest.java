@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.writer.Message;
@@ -63,8 +65,8 @@ class ReleasedRepairTest {
   }
 
   /** The table keeps all keys, so brokers 1 and 3 are rebuilt. Broker 1 is taken out. */
-  private void interruptRebuild() throws Exception {
-    unpack("0d9cb169/rebuild");
+  private void interruptRebuild(String release) throws Exception {
+    unpack(release + "/rebuild");
     incident.live.addAll(incident.disputed);
     ModelCluster.Topic foo = incident.cluster.topic("foo");
     foo.leader = 2;
@@ -119,24 +121,27 @@ class ReleasedRepairTest {
     assertRepaired();
   }
 
-  @Test
-  void anApprovedRebuildGoesOnWithoutAnotherApproval() throws Exception {
-    interruptRebuild();
+  @ParameterizedTest
+  @ValueSource(strings = {"0d9cb169", "3548fc2f"})
+  void anApprovedRebuildGoesOnWithoutAnotherApproval(String release) throws Exception {
+    interruptRebuild(release);
     tools.run("script", "", "--execute", SERVER).ends(0, "is carried out");
     assertRepaired();
   }
 
-  @Test
-  void todaysScriptAddsTheReplicaThatWasTakenOut() throws Exception {
-    interruptRebuild();
+  @ParameterizedTest
+  @ValueSource(strings = {"0d9cb169", "3548fc2f"})
+  void todaysScriptAddsTheReplicaThatWasTakenOut(String release) throws Exception {
+    interruptRebuild(release);
     incident.compare();
     incident.answer(Files.readString(tools.file("answer")), "approve\n").ends(0);
     assertRepaired();
   }
 
-  @Test
-  void theCodeOfAReviewedChangeFileApprovesTheSameChangeToday() throws Exception {
-    unpack("0d9cb169/rebuild");
+  @ParameterizedTest
+  @ValueSource(strings = {"0d9cb169", "3548fc2f"})
+  void theCodeOfAReviewedChangeFileApprovesTheSameChangeToday(String release) throws Exception {
+    unpack(release + "/rebuild");
     Path change = fileEndingIn(".csv");
     String code = change.toString().replaceFirst(".*change-(\\w+)\\.csv", "$1");
     incident.live.addAll(incident.disputed);

@@ -40,6 +40,7 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -186,6 +187,23 @@ public final class ProtocolMock implements AutoCloseable {
           MemoryRecords.withEndTransactionMarker(
               endOffset, 1_000, 0, producerId, (short) 0, marker),
           holders);
+    }
+
+    /** Takes two offsets for a batch whose second record has been compacted away. */
+    public void appendWithGap(String key, String value, Integer... holders) {
+      MemoryRecordsBuilder batch =
+          MemoryRecords.builder(
+              ByteBuffer.allocate(1024),
+              (byte) 2,
+              Compression.NONE,
+              TimestampType.CREATE_TIME,
+              endOffset,
+              -1,
+              0);
+      batch.append(record(key, value));
+      batch.overrideLastOffset(endOffset + 1);
+      add(batch.build(), holders);
+      skipOffset();
     }
 
     /** What a cleaner leaves of the last marker of a producer that its broker remembers. */
