@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Shows what a finding means, and what to do.",
-      "Also how it happens, how to confirm it by hand, and what not to conclude from it."
+      "Also how it happens, how to confirm it by hand, and what not to conclude."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {"logdiff explain ID...", "       logdiff explain [WORD...]"},
