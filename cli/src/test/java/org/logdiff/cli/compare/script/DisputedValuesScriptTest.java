@@ -308,6 +308,7 @@ class DisputedValuesScriptTest {
     log.elect(1);
     log.setIsr(1, 3);
     logdiff(List.of("collect", "--whole", "--bootstrap-server", SERVER, "--to", fetched));
+    FetchedCopies.stopCleanly(Path.of(fetched, "broker-2"), log.endOffset());
     writeScript(fetched);
     brokers.stop(2);
     foo.leader = 1;

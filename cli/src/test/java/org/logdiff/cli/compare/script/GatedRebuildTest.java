@@ -91,13 +91,7 @@ class GatedRebuildTest {
     keepValueOnBroker2();
     incident.log.setIsr(1, 3);
     Path copies = collect();
-    // A broker that has served its copy counts as running.
-    Files.delete(copies.resolve("broker-2/logdiff-broker.json"));
-    Files.delete(copies.resolve("broker-2/foo-0/logdiff-replica.json"));
-    Files.createFile(copies.resolve("broker-2/.kafka_cleanshutdown"));
-    Files.writeString(
-        copies.resolve("broker-2/replication-offset-checkpoint"),
-        "0\n1\nfoo 0 " + incident.log.endOffset() + "\n");
+    FetchedCopies.stopCleanly(copies.resolve("broker-2"), incident.log.endOffset());
     planFrom(copies);
     incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
     incident.cluster.stopped.add(2);
