@@ -70,11 +70,12 @@ record PauseWords(Subject subject) {
 
   Advice resume() {
     return new AdviceBuilder("Resume compaction")
-        .sayIf(
-            subject.has(END_EARLIER_PAUSE),
-            "The earlier pause may protect any partition of its topic, so compare the whole topic with -t first. After a marker that was written by hand, also wait until the application's team confirms the result.")
         .say(
-            subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
+            (subject.has(END_EARLIER_PAUSE)
+                    ? "The earlier pause may protect any partition of its topic, so compare the whole topic with -t first. After a marker that was written by hand, also wait until the application's team confirms the result. "
+                    : "")
+                + subject.checks(
+                    ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
                 + " Then undo the pause. Where you have noted down other values, set those.",
             byLags(partitions(), TOOLS::resumeCompaction))
         .sayIf(

@@ -33,6 +33,13 @@ public record SaveWords(Subject subject) {
           "\"$BOOTSTRAP_SERVER\"",
           "\"${COMMAND_CONFIG:-/dev/null}\"");
 
+  /**
+   * Kafka has no conditional write, and the program cannot see a tombstone that compaction has
+   * removed.
+   */
+  private static final String NO_OTHER_WRITERS =
+      " Pause the producers of these keys, and leave out keys that were deleted since.";
+
   static final String PUT_BACK_FROM_COPY =
       "To get records back from a copy, export them with logdiff export, and produce the file with the program of logdiff explain --produce-program. Never do that for Kafka's internal topics.";
 
@@ -149,11 +156,13 @@ public record SaveWords(Subject subject) {
     }
     return advice
         .toUndo(
-            "Only if an ABORT has hidden committed records, produce them again. SAVED is the transaction's .jsonl file. First remove the lines of records that were never committed, or that the application sends again by itself. Join several files of one partition, the oldest first.",
+            "Only if an ABORT has hidden committed records, produce them again. SAVED is the transaction's .jsonl file. First remove the lines of records that were never committed, or that the application sends again by itself. Join several files of one partition, the oldest first."
+                + NO_OTHER_WRITERS,
             GET_PROGRAM,
             PRODUCE.and("\"${SAVED:?}\""))
         .toUndo(
-            "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced. That does not undo what consumers have read.",
+            "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced. That does not undo what consumers have read."
+                + NO_OTHER_WRITERS,
             GET_PROGRAM,
             PRODUCE.and("\"${SAVED%.jsonl}.replaced.jsonl\"", "\"${SAVED:?}\""));
   }
@@ -186,7 +195,8 @@ public record SaveWords(Subject subject) {
             !subject.action().isPrecaution(),
             "These records were never committed, and are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
         .toUndo(
-            "Only if records are missing after the start, produce them again. SAVED is the partition's directory in the new folder. Records that the log still has are skipped. If the export leaves out an open transaction that was committed, repeat it with --isolation read_uncommitted, --producer and --offsets.",
+            "Only if records are missing after the start, produce them again. SAVED is the partition's directory in the new folder. Records that the log still has are skipped. If the export leaves out an open transaction that was committed, repeat it with --isolation read_uncommitted, --producer and --offsets."
+                + NO_OTHER_WRITERS,
             Command.of(
                 "logdiff export \"${SAVED:?}\"",
                 "--skip-open",
