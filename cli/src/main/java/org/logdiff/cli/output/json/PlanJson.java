@@ -99,7 +99,7 @@ public record PlanJson(
       String risk,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<InstructionJson> undo) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndoJson> undo) {
     static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
       return actions.stream()
           .flatMap(action -> RebuildBatches.of(action).stream())
@@ -126,7 +126,7 @@ public record PlanJson(
           advice.risk(),
           action.bytesToCopy().stream().boxed().findFirst().orElse(null),
           OperationJson.of(action.operations(), advice),
-          advice.undo().stream().map(InstructionJson::of).toList());
+          advice.undo().stream().map(UndoJson::of).toList());
     }
   }
 
@@ -193,6 +193,14 @@ public record PlanJson(
           relief.records(),
           relief.recordsStillKept(),
           relief.settings());
+    }
+  }
+
+  /** A program that runs every field {@code commands} of a plan must not find these. */
+  record UndoJson(String text, List<String> undoCommands) {
+    static UndoJson of(Advice.Instruction instruction) {
+      return new UndoJson(
+          instruction.text(), instruction.commands().stream().map(Command::text).toList());
     }
   }
 

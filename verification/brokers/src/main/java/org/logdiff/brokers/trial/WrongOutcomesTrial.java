@@ -204,7 +204,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
       for (JsonNode action : step.path("actions")) {
         String type = action.path("type").asText();
         followed.put(type, action);
-        runCommands(action.path("instructions"));
+        runCommands(action.findValues("commands"));
         if (type.equals("save-open-records")) {
           refuseBehindOpenTransaction();
         } else if (type.equals("stop-producer")) {
@@ -232,11 +232,11 @@ public final class WrongOutcomesTrial implements AutoCloseable {
               .orElseThrow(() -> new IllegalStateException("the plan has not saved " + pattern))
               .toString());
     }
-    runCommands(followed.get(save).path("undo").path(instruction));
+    runCommands(followed.get(save).path("undo").path(instruction).findValues("undoCommands"));
   }
 
-  private void runCommands(JsonNode instructions) throws Exception {
-    for (JsonNode commands : instructions.findValues("commands")) {
+  private void runCommands(List<JsonNode> lists) throws Exception {
+    for (JsonNode commands : lists) {
       for (JsonNode command : commands) {
         // The program is printed only once, to save time.
         if (!command.asText().endsWith(">ProduceRecords.java")
