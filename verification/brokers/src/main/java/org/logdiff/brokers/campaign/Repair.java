@@ -179,13 +179,7 @@ record Repair(Path directory, Recording recording, Questions questions, Tally ta
       if (BY_HAND.contains(action.path("type").asText())) {
         // The consumers will show what a command that refuses has left undone.
         for (String command : Questions.commands(action)) {
-          site.leaders().entrySet().stream()
-              .filter(leader -> command.contains("-p " + leader.getKey() + " "))
-              .forEach(
-                  leader ->
-                      tools.set(
-                          "BROKER_LOG_DIR",
-                          site.cluster.node(leader.getValue()).home().toString()));
+
           tools.run("{ " + command + "; } || echo \"ended with $?\"");
         }
       }

@@ -240,7 +240,7 @@ public final class CommitTrial {
       for (JsonNode action : step.path("actions")) {
         String type = action.path("type").asText();
         types.add(type);
-        if (type.endsWith("-transaction")) {
+        if (type.endsWith("-transaction") || type.equals("save-open-records")) {
           for (JsonNode commands : action.findValues("commands")) {
             for (JsonNode command : commands) {
               tools.run(command.asText());

@@ -107,7 +107,7 @@ public final class StartOrderTrial {
     tools.set("BROKER_LOG_DIR", cluster.node(3).home().toString());
     for (JsonNode commands : answer.json().at("/plan/steps/0").findValues("commands")) {
       for (JsonNode command : commands) {
-        tools.run(command.asText());
+        tools.run(command.asText().replaceFirst("^logdiff ", "\"\\$LOGDIFF\" "));
       }
     }
 
