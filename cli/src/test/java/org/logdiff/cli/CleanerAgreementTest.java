@@ -136,6 +136,13 @@ class CleanerAgreementTest {
     says(run("key", "key-1", broker(1)), deletes);
     says(run("usage", broker(1)), "2 segments lie beyond retention.ms");
     assertFalse(run("key", "key-4", broker(1)).contains(deletes));
+    String risk = riskOfAReplicaThatIsBehind();
+    says(risk, deletes);
+    // A pass that comes first could merge the value's segment into a newer one.
+    says(risk, "AT RISK");
+    says(run("risk", broker(1), broker(3), "--json=-"), deletes);
+    settings.set(0, "cleanup.policy=compact");
+    assertFalse(riskOfAReplicaThatIsBehind().contains("Retention"));
   }
 
   @ParameterizedTest
@@ -153,6 +160,7 @@ class CleanerAgreementTest {
     for (String said :
         List.of(
             run("clean", broker(1), "-p", "foo-0"),
+            riskOfAReplicaThatIsBehind(),
             run("clean", broker(1), broker(2), "-p", "foo-0", "--key=gone"))) {
       says(
           said,
@@ -171,6 +179,17 @@ class CleanerAgreementTest {
     String said = run("check", broker(1));
     says(said, "start-loses-records");
     says(said, "consumers can go on at offset 5");
+  }
+
+  /** Broker 3 has the value of "gone", and has not fetched its tombstone. */
+  private String riskOfAReplicaThatIsBehind() throws IOException {
+    write(3, "foo-0", 0);
+    for (int base : List.of(2, 4)) {
+      for (String ending : List.of("log", "index", "timeindex")) {
+        Files.delete(file(3, "foo-0", base, ending));
+      }
+    }
+    return run("risk", broker(1), broker(3));
   }
 
   /** Three segments of a running broker. The key "gone" has a value at 0 and a tombstone at 3. */

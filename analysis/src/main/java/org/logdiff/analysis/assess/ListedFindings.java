@@ -126,7 +126,8 @@ public final class ListedFindings {
         allOf(risk.errors()),
         risk.absent(),
         in(risk.compared(), mostKeys),
-        risk.unreadTombstones());
+        risk.unreadTombstones(),
+        risk.retention());
   }
 
   /** Each stored finding, in the given order if there are no further ones. */

@@ -1,6 +1,9 @@
 package org.logdiff.analysis.report;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.logdiff.analysis.bulk.LazyList;
 
 /**
@@ -26,6 +29,8 @@ import org.logdiff.analysis.bulk.LazyList;
  * @param compared what the comparison says, with the findings about cleaners; null if it is not at
  *     hand
  * @param unreadTombstones by consumer group, the most urgent first; they do not change the answer
+ * @param retention by the name of a replica that has a needed record, what retention deletes there
+ *     next, in whole sentences; it does not change the answer
  */
 public record PartitionRisk(
     String partition,
@@ -46,9 +51,11 @@ public record PartitionRisk(
     List<Finding> errors,
     List<AbsentReplica> absent,
     PartitionReport compared,
-    List<UnreadTombstones> unreadTombstones) {
+    List<UnreadTombstones> unreadTombstones,
+    Map<String, String> retention) {
 
   public PartitionRisk {
+    retention = Collections.unmodifiableMap(new LinkedHashMap<>(retention));
     unreadTombstones = List.copyOf(unreadTombstones);
     errors = LazyList.copyOf(errors);
     absent = List.copyOf(absent);
@@ -59,6 +66,50 @@ public record PartitionRisk(
     findings = LazyList.copyOf(findings);
     remedy = List.copyOf(remedy);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** For a topic without retention. */
+  public PartitionRisk(
+      String partition,
+      String topicId,
+      Answer answer,
+      List<ReplicaBounds> replicas,
+      Integer replicasAssigned,
+      List<Setting> settings,
+      List<RecordAtRisk> atRisk,
+      long atRiskNotListed,
+      List<RecordAtRisk> kept,
+      long keptNotListed,
+      long held,
+      List<Finding> findings,
+      List<OverallRemedy.Step> remedy,
+      long errorsElsewhere,
+      List<NotExamined> notExamined,
+      List<Finding> errors,
+      List<AbsentReplica> absent,
+      PartitionReport compared,
+      List<UnreadTombstones> unreadTombstones) {
+    this(
+        partition,
+        topicId,
+        answer,
+        replicas,
+        replicasAssigned,
+        settings,
+        atRisk,
+        atRiskNotListed,
+        kept,
+        keptNotListed,
+        held,
+        findings,
+        remedy,
+        errorsElsewhere,
+        notExamined,
+        errors,
+        absent,
+        compared,
+        unreadTombstones,
+        Map.of());
   }
 
   /** Without the consumer groups. */

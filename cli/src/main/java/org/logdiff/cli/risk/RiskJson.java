@@ -1,5 +1,6 @@
 package org.logdiff.cli.risk;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +86,7 @@ public record RiskJson(
       List<FindingJson> errors,
       List<AbsentJson> absent,
       List<UnreadJson> unreadTombstones,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RetentionJson> retention,
       List<NotExaminedJson> notExamined) {
     static PartitionRiskJson of(PartitionRisk risk, long atMs, KeyDisclosure keys) {
       return new PartitionRiskJson(
@@ -121,6 +123,9 @@ public record RiskJson(
                               : orNever(each.losesEarlierFromMs())))
               .toList(),
           risk.unreadTombstones().stream().map(each -> UnreadJson.of(each, atMs)).toList(),
+          risk.retention().entrySet().stream()
+              .map(each -> new RetentionJson(each.getKey(), each.getValue()))
+              .toList(),
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
 
@@ -128,6 +133,8 @@ public record RiskJson(
       return step.text() + (step.command() == null ? "" : " " + step.command());
     }
   }
+
+  record RetentionJson(@BrokerName String replica, String text) {}
 
   /** A replica that does not get what is written now. */
   record AbsentJson(

@@ -3,6 +3,7 @@ package org.logdiff.cli.risk;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.words.Command;
@@ -154,6 +155,9 @@ final class RiskSection {
               + setting.from()
               + (isOfAll ? "" : ": " + String.join(", ", setting.replicas())));
     }
+    for (Map.Entry<String, String> deletion : risk.retention().entrySet()) {
+      page.paragraph(2, "On " + deletion.getKey() + ": " + deletion.getValue());
+    }
     page.blank();
     ReplicaTable.ofBounds(page, risk.replicas()).render();
     bounds(risk);
@@ -263,7 +267,7 @@ final class RiskSection {
 
   private String left(long earliestMs) {
     if (earliestMs == Long.MAX_VALUE) {
-      return "the current configuration keeps it";
+      return "compaction keeps it with the current settings";
     }
     return earliestMs <= atMs
         ? "can be removed now"

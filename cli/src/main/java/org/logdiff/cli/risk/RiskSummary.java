@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -94,6 +95,7 @@ final class RiskSummary {
                       "tombstones or markers that replicas need are")
                   + " safe as long as the compaction settings stay as they are."));
     }
+    retention().ifPresent(paragraphs::add);
     GroupWords.paragraph(report).ifPresent(paragraphs::add);
     NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
     partitions.forEach(
@@ -267,6 +269,25 @@ final class RiskSummary {
                     + (all.size() == 1 ? "it" : "them")
                     + " away, the proof is gone."),
         points);
+  }
+
+  /** The screen has room for one replica, of the most urgent partition. */
+  private Optional<Paragraph> retention() {
+    Stream<PartitionRisk> shown =
+        soonestFirst.isEmpty() ? partitions.stream() : Stream.of(soonestFirst.get(0).risk());
+    return shown
+        .flatMap(
+            risk ->
+                risk.retention().entrySet().stream()
+                    .map(
+                        deletion ->
+                            new Paragraph(
+                                "%s %s: %s A replica needs no tombstone for a value below its leader's log start offset."
+                                    .formatted(
+                                        namesPartitions ? "In " + risk.partition() + " on" : "On",
+                                        deletion.getKey(),
+                                        deletion.getValue()))))
+        .findFirst();
   }
 
   private Optional<Paragraph> transactionsAtRisk() {

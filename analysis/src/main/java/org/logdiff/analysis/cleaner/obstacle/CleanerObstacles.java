@@ -27,8 +27,8 @@ import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * What a replica's cleaner does next, and what keeps it from bytes. {@code clean}, {@code usage}
- * and {@code key} all ask this class.
+ * What a replica's cleaner does next, and what keeps it from bytes. {@code clean}, {@code usage},
+ * {@code key} and {@code risk} all ask this class.
  */
 public final class CleanerObstacles {
   /** A cleaner that has nothing else to do begins a pass after one pause at the latest. */

@@ -11,12 +11,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.cleaner.CleanerConfig;
+import org.logdiff.analysis.cleaner.LogState;
+import org.logdiff.analysis.cleaner.LogStateReader;
+import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.config.ConfigKey;
@@ -193,7 +198,8 @@ public final class PartitionRiskAssessment {
       NeededRecords needed,
       long held,
       List<Finding> ofCleaners,
-      List<UnreadTombstones> unread) {
+      List<UnreadTombstones> unread)
+      throws IOException {
     List<RecordAtRisk> records = needed.atRisk().sorted();
     List<RecordAtRisk> told =
         Stream.concat(records.stream(), needed.kept().sorted().stream()).toList();
@@ -267,7 +273,38 @@ public final class PartitionRiskAssessment {
                 .of(options.outOfIsr())
             : List.of(),
         null,
-        unread);
+        unread,
+        retention(told));
+  }
+
+  /**
+   * Retention cannot make a replica miss a record, because it deletes the older values too, and a
+   * follower takes over its leader's log start offset. Nor does it rule out a loss, because a pass
+   * that comes first merges old segments into newer ones. A fetched replica does not show its
+   * segments.
+   */
+  private Map<String, String> retention(List<RecordAtRisk> needed) throws IOException {
+    Set<String> holders =
+        needed.stream()
+            .flatMap(record -> record.copies().stream())
+            .map(RecordAtRisk.Copy::replica)
+            .collect(Collectors.toSet());
+    Map<String, String> next = new LinkedHashMap<>();
+    for (int r = 0; r < names.size(); r++) {
+      Replica replica = partition.replicas().get(r);
+      ReplicaConfig config = configs.get(r);
+      if (holders.contains(replica.name())
+          && config.isCompacted()
+          && config.isDeleted()
+          && replica.fetched().isEmpty()) {
+        LogState log = LogStateReader.read(replica, CleanerConfig.of(config), options.atMs());
+        new CleanerObstacles(replica, log, config, options.atMs())
+            .retention()
+            .ifPresent(
+                deletion -> next.put(replica.name(), deletion.why() + " " + deletion.outlook()));
+      }
+    }
+    return next;
   }
 
   /**

@@ -103,7 +103,8 @@ public final class ReleasedRecords {
         withRemedies(risk.errors(), released.findings()),
         risk.absent(),
         released,
-        risk.unreadTombstones());
+        risk.unreadTombstones(),
+        risk.retention());
   }
 
   /**
