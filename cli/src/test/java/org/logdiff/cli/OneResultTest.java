@@ -25,6 +25,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Replacement;
+import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.SpacePlanner;
 import org.logdiff.analysis.plan.words.Advice;
@@ -99,7 +100,12 @@ class OneResultTest {
         ProgramClasses.ALL.stream()
             .filter(
                 type ->
-                    Stream.of(Advice.class, Action.class, Operation.class, RescueStep.class)
+                    Stream.of(
+                            Advice.class,
+                            Action.class,
+                            Operation.class,
+                            RescueStep.class,
+                            RescuePlan.Step.class)
                         .anyMatch(type::isAssignableTo))
             .flatMap(type -> type.getConstructorCallsToSelf().stream())
             .filter(

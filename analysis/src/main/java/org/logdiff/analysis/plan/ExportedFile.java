@@ -21,7 +21,8 @@ public record ExportedFile(
     List<String> settings,
     long records,
     int largestRecordBytes,
-    boolean isComplete) {
+    boolean isComplete,
+    boolean hasOpenTransaction) {
   /** What both producers take by default, less room for a batch's header. */
   private static final int USUAL_RECORD_BYTES = 990_000;
 

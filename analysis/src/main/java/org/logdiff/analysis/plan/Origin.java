@@ -18,7 +18,8 @@ public record Origin(
     boolean isInDeleteDirectory,
     boolean hasDeletedRecords,
     List<List<Integer>> assignment,
-    Map<String, String> topicConfig) {
+    Map<String, String> topicConfig,
+    boolean isShownUncompacted) {
 
   /** Whether the records are all in the live log of a partition that still exists. */
   public boolean isServed() {

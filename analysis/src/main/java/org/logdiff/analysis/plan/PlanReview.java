@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -54,6 +55,37 @@ final class PlanReview {
     review.saveGroupOffsets();
     new Pauses(review.steps).addFor(review.partitions);
     return PlannedStops.addedTo(review.steps.toList(), isrs);
+  }
+
+  /**
+   * The same for the steps of {@code export} and {@code salvage}. These commands do not compare a
+   * broker's other partitions, so no start is exempt. The saves for a start follow the stop,
+   * because after the replacement they could copy the whole salvaged log.
+   */
+  static List<RescuePlan.Step> ofRescue(List<RescueStep> draft, boolean hasOpenTransaction) {
+    List<List<RescuePlan.Save>> saves = new ArrayList<>();
+    List<RescuePlan.Save> forStart = null;
+    for (RescueStep step : draft) {
+      List<RescuePlan.Save> own = new ArrayList<>();
+      saves.add(own);
+      boolean starts = Stake.LOG_TAILS.isRaisedBy(step);
+      if (step.has(Operation.Type.STOP) || (starts && forStart == null)) {
+        forStart = own;
+      }
+      if (starts) {
+        Nodes hosts = step.started().orElseThrow();
+        if (hasOpenTransaction) {
+          forStart.add(new RescuePlan.Save(Note.SAVE_OPEN_RECORDS, hosts));
+        }
+        forStart.add(new RescuePlan.Save(Note.KEEP_UNCOMMITTED_TAIL, hosts));
+      }
+      if (Stake.REPLICAS.isRaisedBy(step)) {
+        own.add(new RescuePlan.Save(ClusterAction.SAVE_COPIES, null));
+      }
+    }
+    return IntStream.range(0, draft.size())
+        .mapToObj(i -> new RescuePlan.Step(saves.get(i).stream().distinct().toList(), draft.get(i)))
+        .toList();
   }
 
   static void requireListed(ActionType type) {

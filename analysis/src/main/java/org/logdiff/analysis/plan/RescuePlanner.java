@@ -22,7 +22,14 @@ public final class RescuePlanner {
    *
    * @param wantsDeleted whether the user has asked for deleted records
    */
-  public static List<RescueStep> ofExport(
+  public static RescuePlan ofExport(
+      List<ExportedFile> all, ExportedFile.Producer producer, boolean wantsDeleted) {
+    return new RescuePlan(
+        exportSteps(all, producer, wantsDeleted),
+        all.stream().anyMatch(ExportedFile::hasOpenTransaction));
+  }
+
+  private static List<RescueStep> exportSteps(
       List<ExportedFile> all, ExportedFile.Producer producer, boolean wantsDeleted) {
     Map<String, Origin> topics = new TreeMap<>();
     all.forEach(file -> topics.putIfAbsent(file.topic(), file.origin()));
@@ -59,7 +66,7 @@ public final class RescuePlanner {
           }
         });
     steps.add(step(ExportAction.PRODUCE_RECORDS, withRecords, producer));
-    return RescueProofCheck.checked(steps);
+    return steps;
   }
 
   private static RescueStep step(
@@ -76,7 +83,12 @@ public final class RescuePlanner {
    *
    * @param keepsStopped whether another plan starts the broker, after further repairs
    */
-  public static List<RescueStep> ofSalvage(Replacement replacement, boolean keepsStopped) {
+  public static RescuePlan ofSalvage(Replacement replacement, boolean keepsStopped) {
+    return new RescuePlan(
+        salvageSteps(replacement, keepsStopped), replacement.hasOpenTransaction());
+  }
+
+  private static List<RescueStep> salvageSteps(Replacement replacement, boolean keepsStopped) {
     if (!replacement.objections().isEmpty()) {
       return List.of(step(SalvageAction.DO_NOT_REPLACE, replacement));
     }
@@ -117,14 +129,16 @@ public final class RescuePlanner {
             keepsStopped ? SalvageAction.LEAVE_STOPPED : SalvageAction.START_REPLACED_BROKERS,
             replacement,
             last));
-    return RescueProofCheck.checked(steps);
+    return steps;
   }
 
   /** The way back for the same records that stops no broker; empty if there is none. */
-  public static List<RescueStep> withoutDowntime(Replacement replacement) {
-    return replacement.export().isEmpty()
-        ? List.of()
-        : List.of(step(SalvageAction.EXPORT_INSTEAD, replacement));
+  public static RescuePlan withoutDowntime(Replacement replacement) {
+    return new RescuePlan(
+        replacement.export().isEmpty()
+            ? List.of()
+            : List.of(step(SalvageAction.EXPORT_INSTEAD, replacement)),
+        replacement.hasOpenTransaction());
   }
 
   /** The settings with which a topic keeps old records until its consumers have them. */

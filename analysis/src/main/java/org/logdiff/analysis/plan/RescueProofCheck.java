@@ -33,8 +33,8 @@ final class RescueProofCheck {
 
   private Source sourceOf(NeededFact fact) {
     return switch (fact) {
-      case BROKER_IS_STOPPED -> checkedBy(has(Operation.Type.STOP));
-      case START_LOSES_NOTHING_ELSE -> checkedBy(has(Operation.Type.SIMULATE_START));
+      case BROKER_IS_STOPPED -> checkedBy(step.has(Operation.Type.STOP));
+      case START_LOSES_NOTHING_ELSE -> checkedBy(step.has(Operation.Type.SIMULATE_START));
       default -> {
         if (step instanceof RescueStep.OfSalvage salvage) {
           yield ofSalvage(fact, salvage.replacement());
@@ -90,10 +90,6 @@ final class RescueProofCheck {
         ? Source.EVIDENCE
         : checkedBy(
             earlier.stream().map(RescueStep::id).anyMatch(ActionType.id(check.name())::equals));
-  }
-
-  private boolean has(Operation.Type type) {
-    return step.operations().stream().anyMatch(operation -> operation.type() == type);
   }
 
   private static Source checkedBy(boolean hasCheck) {

@@ -2,6 +2,8 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One step that gets exported or salvaged records back into the cluster. Only {@link RescuePlanner}
@@ -14,6 +16,32 @@ public sealed interface RescueStep {
   /** The starts, stops and waits of the step, in order. */
   default List<Operation> operations() {
     return List.of();
+  }
+
+  default boolean has(Operation.Type type) {
+    return operations().stream().anyMatch(operation -> operation.type() == type);
+  }
+
+  /** The brokers that the step starts. */
+  default Optional<Nodes> started() {
+    return operations().stream().filter(Operation::starts).map(Operation::nodes).findFirst();
+  }
+
+  /** The files whose records the step produces, and which can then replace their keys' values. */
+  default List<ExportedFile> overwriting() {
+    return List.of();
+  }
+
+  /** Whether the step changes the cluster or a broker's files, apart from its starts. */
+  default boolean changes() {
+    return true;
+  }
+
+  default ActionType.Effect effect() {
+    if (Stream.of(Stake.values()).anyMatch(stake -> stake.isRaisedBy(this))) {
+      return ActionType.Effect.DESTROYS;
+    }
+    return changes() ? ActionType.Effect.CHANGES : ActionType.Effect.NONE;
   }
 
   /** Moves the {@code -delete} directories of a topic to where no broker erases them. */
@@ -58,6 +86,25 @@ public sealed interface RescueStep {
       return files.stream().mapToLong(ExportedFile::records).sum() <= MOST_SENT_ONE_BY_ONE;
     }
 
+    @Override
+    public List<ExportedFile> overwriting() {
+      return action == ExportAction.PRODUCE_RECORDS
+          ? files.stream().filter(file -> SaveException.ofProducing(file).isEmpty()).toList()
+          : List.of();
+    }
+
+    @Override
+    public boolean changes() {
+      return switch (action) {
+        case MOVE_DELETED_SEGMENTS, PRODUCE_RECORDS -> true;
+        case DO_NOT_PRODUCE_INTERNAL_RECORDS,
+            DO_NOT_PRODUCE_SERVED_RECORDS,
+            ACCEPT_REFUSED_RECORDS,
+            CHECK_RETENTION ->
+            false;
+      };
+    }
+
     public boolean isForDeletedTopics() {
       return files.stream().allMatch(file -> file.origin().topic() == Replacement.Topic.DELETED);
     }
@@ -71,6 +118,17 @@ public sealed interface RescueStep {
   /** A step of {@code salvage}. */
   record OfSalvage(SalvageAction action, Replacement replacement, List<Operation> operations)
       implements RescueStep {
+    @Override
+    public boolean changes() {
+      return switch (action) {
+        case TURN_RETENTION_OFF, REPLACE_DIRECTORY, START_REPLACED_BROKERS -> true;
+        // After this wait, the step turns retention off.
+        case LEAVE_STOPPED -> has(Operation.Type.WAIT_UNTIL_RUNNING);
+        case EXPORT_INSTEAD, DO_NOT_REPLACE, DECIDE_ON_DELETED_SEGMENTS, CHECK_OTHER_COPIES ->
+            false;
+      };
+    }
+
     @Override
     public String id() {
       return ActionType.id(action.name());

@@ -21,6 +21,8 @@ enum SaveException {
       Note.CHECK_CLEANER,
       Note.RAISE_MAX_MESSAGE_BYTES),
 
+  /** A record that is produced again replaces no value, because the topic is not compacted. */
+  TOPIC_IS_NOT_COMPACTED,
   /** A start truncates nothing if each replica that can lead has every batch of the others. */
   LEADER_HAS_EVERY_BATCH,
 
@@ -38,6 +40,15 @@ enum SaveException {
 
   static boolean covers(ActionType type) {
     return Stream.of(values()).anyMatch(exception -> exception.types.contains(type));
+  }
+
+  /** The reason for which exported records can be produced without a save. */
+  static Optional<SaveException> ofProducing(ExportedFile file) {
+    // The evidence has the settings of the old topic, and not those of its successor.
+    return file.origin().isShownUncompacted()
+            && file.origin().topic() != Replacement.Topic.CREATED_AGAIN
+        ? Optional.of(TOPIC_IS_NOT_COMPACTED)
+        : Optional.empty();
   }
 
   /**

@@ -97,6 +97,14 @@ enum Stake {
             || new LogTails(partition, List.of()).divergences().findAny().isPresent());
   }
 
+  boolean isRaisedBy(RescueStep step) {
+    return switch (this) {
+      case LOG_TAILS -> step.started().isPresent();
+      case REPLICAS -> !step.overwriting().isEmpty();
+      default -> false;
+    };
+  }
+
   /** Some steps have the instruction in question only with an operation or a provision. */
   private boolean isRaisedBy(Action action) {
     boolean isListed = types.contains(action.type());

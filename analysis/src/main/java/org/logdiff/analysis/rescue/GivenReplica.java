@@ -326,7 +326,8 @@ final class GivenReplica implements Closeable {
         isInDeleteDirectory,
         segments.readsDeletedRecords() || segments.hasOnlyDeletedFiles(),
         assignment,
-        settings);
+        settings,
+        isShownUncompacted());
   }
 
   ReplicaConfig config() {

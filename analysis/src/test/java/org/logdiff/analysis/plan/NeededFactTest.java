@@ -77,7 +77,8 @@ class NeededFactTest {
             new TopicPartition("foo", 0),
             Path.of("salvaged"),
             1,
-            new Origin(Replacement.Topic.CREATED_AGAIN, true, true, false, List.of(), Map.of()),
+            new Origin(
+                Replacement.Topic.CREATED_AGAIN, true, true, false, List.of(), Map.of(), false),
             true,
             List.of(new Replacement.Copy(BROKER, 0)),
             Optional.empty(),
@@ -86,8 +87,12 @@ class NeededFactTest {
             false,
             Optional.of(new OffsetRange(0, 9)),
             List.of(),
+            false,
             ClusterIsrs.UNKNOWN);
-    List<RescueStep> steps = RescuePlanner.ofSalvage(replacement, false);
+    List<RescueStep> steps =
+        RescuePlanner.ofSalvage(replacement, false).steps().stream()
+            .map(RescuePlan.Step::action)
+            .toList();
     for (String needed :
         List.of("decide-on-deleted-segments", "check-other-copies", "save-deleted-topic")) {
       List<RescueStep> others = steps.stream().filter(step -> !step.id().equals(needed)).toList();

@@ -31,7 +31,7 @@ import org.logdiff.format.TopicPartition;
 /** The checks refuse the destructive steps that only a faulty planner would make. */
 class ProofCheckTest {
   private static final Origin DELETED =
-      new Origin(Replacement.Topic.DELETED, true, true, false, List.of(), Map.of());
+      new Origin(Replacement.Topic.DELETED, true, true, false, List.of(), Map.of(), false);
   private static final RescueStep SAVE = new RescueStep.SaveDeletedTopic("foo");
 
   @Test
@@ -133,7 +133,8 @@ class ProofCheckTest {
             List.of(),
             1,
             1,
-            true);
+            true,
+            false);
     return new RescueStep.OfExport(
         RescueStep.ExportAction.PRODUCE_RECORDS,
         List.of(file),
@@ -161,6 +162,7 @@ class ProofCheckTest {
             false,
             Optional.empty(),
             List.of(),
+            false,
             ClusterIsrs.UNKNOWN),
         operations);
   }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.ExportedFile;
+import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescuePlanner;
-import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -365,7 +365,7 @@ public final class ExportCommand extends ConsoleCommand {
   private ExitStatus tell(Optional<TopicExport> topicExport) {
     List<ExportTarget.Result> results = target.results();
     List<ExportReport> reports = results.stream().map(ExportTarget.Result::report).toList();
-    List<RescueStep> steps =
+    RescuePlan plan =
         RescuePlanner.ofExport(
             results.stream().map(ExportTarget.Result::file).toList(),
             !isForProducer()
@@ -385,8 +385,8 @@ public final class ExportCommand extends ConsoleCommand {
                 json ->
                     JsonDocument.write(
                         whole.isPresent()
-                            ? RescueJson.of(whole.get(), steps, tool())
-                            : RescueJson.of(reports.get(0), steps, tool()),
+                            ? RescueJson.of(whole.get(), plan, tool())
+                            : RescueJson.of(reports.get(0), plan, tool()),
                         console.brokerNames(),
                         json),
                 text -> {
@@ -396,9 +396,9 @@ public final class ExportCommand extends ConsoleCommand {
                   ExportRenderer renderer =
                       new ExportRenderer(to, paint, console.printable(), isForProducer());
                   if (whole.isPresent()) {
-                    renderer.render(whole.get(), PlanWords.of(steps));
+                    renderer.render(whole.get(), PlanWords.of(plan));
                   } else {
-                    renderer.render(reports.get(0), PlanWords.of(steps));
+                    renderer.render(reports.get(0), PlanWords.of(plan));
                   }
                   to.flush();
                 });

@@ -132,7 +132,8 @@ final class ExportTarget {
                 writer.readerSettings(),
                 report.records(),
                 writer.largestRecordBytes(),
-                report.refused().isEmpty())));
+                report.refused().isEmpty(),
+                !report.unended().isEmpty())));
   }
 
   /** False once the reader of standard output has gone. */

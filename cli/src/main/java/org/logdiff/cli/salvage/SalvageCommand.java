@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.Conclusion;
 import org.logdiff.analysis.cleaner.UnwritableOutputException;
+import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescuePlanner;
-import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
@@ -147,19 +147,19 @@ public final class SalvageCommand extends ConsoleCommand {
   }
 
   private ExitStatus tell(SalvageReport report) {
-    List<RescueStep> steps = RescuePlanner.ofSalvage(report.replacement(), keepsStopped);
-    List<RescueStep> withoutDowntime = RescuePlanner.withoutDowntime(report.replacement());
+    RescuePlan plan = RescuePlanner.ofSalvage(report.replacement(), keepsStopped);
+    RescuePlan withoutDowntime = RescuePlanner.withoutDowntime(report.replacement());
     boolean isTold =
         form.write(
             console,
             json ->
                 JsonDocument.write(
-                    RescueJson.of(report, withoutDowntime, steps, tool()),
+                    RescueJson.of(report, withoutDowntime, plan, tool()),
                     console.brokerNames(),
                     json),
             text ->
                 new SalvageRenderer(text, form.paint(console), console.printable())
-                    .render(report, PlanWords.of(withoutDowntime), PlanWords.of(steps)));
+                    .render(report, PlanWords.of(withoutDowntime), PlanWords.of(plan)));
     Conclusion conclusion = report.conclusion();
     return (conclusion.hasError() ? ExitStatus.ERROR_FOUND : ExitStatus.CLEAN)
         .and(conclusion.isOpen() ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)

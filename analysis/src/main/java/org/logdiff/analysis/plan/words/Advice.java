@@ -84,6 +84,21 @@ public record Advice(
     return new Advice(title, all, risk, moved, undo);
   }
 
+  /** The same advice, which begins with a save and has that save's way back too. */
+  Advice after(Advice save) {
+    Advice all =
+        new Advice(
+            title,
+            instructions,
+            risk,
+            spelledOut,
+            Stream.concat(save.undo.stream(), undo.stream()).toList());
+    for (int i = save.instructions.size() - 1; i >= 0; i--) {
+      all = all.after(save.instructions.get(i));
+    }
+    return all;
+  }
+
   /** The same advice, with a remark at the end of its title. */
   Advice remarking(String remark) {
     return new Advice(title + remark, instructions, risk, spelledOut, undo);

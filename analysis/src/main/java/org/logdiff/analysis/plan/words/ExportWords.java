@@ -167,7 +167,7 @@ final class ExportWords {
     return Integer.toString(file.partition().orElseThrow().partition());
   }
 
-  private static String topicOf(ExportedFile file) {
+  static String topicOf(ExportedFile file) {
     return file.partition().isPresent() ? Shell.word(file.topic()) : "\"${TOPIC:?}\"";
   }
 }

@@ -16,6 +16,7 @@ import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
@@ -52,7 +53,14 @@ public final class PlanWords {
     return of(new Subject(action));
   }
 
-  public static Advice of(RescueStep step) {
+  public static Advice of(RescuePlan.Step step) {
+    Advice advice = withoutSaves(step.action()).after(RescueSaveWords.of(step));
+    return step.action() instanceof RescueStep.OfSalvage salvage && salvage.has(Operation.Type.STOP)
+        ? advice.beginning(0, new StopWords(salvage.replacement().stop()).warning())
+        : advice;
+  }
+
+  private static Advice withoutSaves(RescueStep step) {
     if (step instanceof RescueStep.SaveDeletedTopic save) {
       return DeletedTopicWords.save(save.topic());
     }
@@ -65,8 +73,8 @@ public final class PlanWords {
   }
 
   /** The steps of {@code export} or {@code salvage}. */
-  public static List<Advice> of(List<RescueStep> steps) {
-    return steps.stream().map(step -> of(step)).toList();
+  public static List<Advice> of(RescuePlan plan) {
+    return plan.steps().stream().map(step -> of(step)).toList();
   }
 
   static Advice of(Subject subject) {

@@ -188,9 +188,11 @@ public final class RescueWords {
               reset("log-start-offset-checkpoint"))
           .on(replacement.salvagedNodes());
     }
-    return advice
-        .risk(replacement.causesDowntime() ? downtime() : null)
-        .beginning(0, new StopWords(replacement.stop()).warning());
+    if (!isEmptyThere) {
+      advice.toUndo(
+          "The old directory of " + name + " is in BACKUP_DIR. " + SaveWords.PUT_BACK_FROM_COPY);
+    }
+    return advice.risk(replacement.causesDowntime() ? downtime() : null);
   }
 
   private Command reset(String checkpoint) {

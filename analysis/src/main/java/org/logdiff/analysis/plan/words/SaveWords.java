@@ -154,6 +154,10 @@ public record SaveWords(Subject subject) {
           .say(
               "A whole copy that you keep counts as this save. If your copies lack partitions or later records of these producers, give the brokers' own log dirs or --bootstrap-server instead.");
     }
+    return puttingTransactionsBack(advice);
+  }
+
+  static AdviceBuilder puttingTransactionsBack(AdviceBuilder advice) {
     return advice
         .toUndo(
             "Only if an ABORT has hidden committed records, produce them again. SAVED is the transaction's .jsonl file. First remove the lines of records that were never committed, or that the application sends again by itself. Join several files of one partition, the oldest first."
@@ -168,9 +172,11 @@ public record SaveWords(Subject subject) {
   }
 
   private Command export(Command source, String folder) {
-    return source
-        .and(selection(subject.action()))
-        .and("--out " + BrokerFiles.newFolder(folder) + "/");
+    return export(source, selection(subject.action()), folder);
+  }
+
+  static Command export(Command source, List<String> selection, String folder) {
+    return source.and(selection).and("--out " + BrokerFiles.newFolder(folder) + "/");
   }
 
   Advice logTails() {
@@ -190,21 +196,21 @@ public record SaveWords(Subject subject) {
                     + hosts
                     + " before the start, unless you keep a whole copy that was made after that broker had stopped.",
                 export(Command.of("logdiff export", BrokerFiles.LOG_DIRS), "tails"));
-    return (isOfOne ? advice : advice.on(Nodes.REPLICAS))
+    return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(
             !subject.action().isPrecaution(),
             "These records were never committed, and are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
-        .toUndo(
-            "Only if records are missing after the start, produce them again. SAVED is the partition's directory in the new folder. Records that the log still has are skipped. If the export leaves out an open transaction that was committed, repeat it with --isolation read_uncommitted, --producer and --offsets."
-                + NO_OTHER_WRITERS,
-            Command.of(
-                "logdiff export \"${SAVED:?}\"",
-                "--skip-open",
-                "--out tail.jsonl",
-                "|| [ $? != 2 ]"),
-            GET_PROGRAM,
-            PRODUCE.and("tail.jsonl"))
         .build();
+  }
+
+  static AdviceBuilder puttingTailsBack(AdviceBuilder advice) {
+    return advice.toUndo(
+        "Only if records are missing after the start, produce them again. SAVED is the partition's directory among the saved tails. Records that the log still has are skipped. If the export leaves out an open transaction that was committed, repeat it with --isolation read_uncommitted, --producer and --offsets."
+            + NO_OTHER_WRITERS,
+        Command.of(
+            "logdiff export \"${SAVED:?}\"", "--skip-open", "--out tail.jsonl", "|| [ $? != 2 ]"),
+        GET_PROGRAM,
+        PRODUCE.and("tail.jsonl"));
   }
 
   Advice unrepairedLogs() {

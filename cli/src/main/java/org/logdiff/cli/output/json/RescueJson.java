@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
@@ -22,12 +23,11 @@ public final class RescueJson {
 
   private RescueJson() {}
 
-  public static Map<String, Object> of(ExportReport report, List<RescueStep> steps, ToolJson tool) {
-    return withSteps(withExport(head("logdiff-export/1", tool), report), steps);
+  public static Map<String, Object> of(ExportReport report, RescuePlan plan, ToolJson tool) {
+    return withSteps(withExport(head("logdiff-export/1", tool), report), plan);
   }
 
-  public static Map<String, Object> of(
-      TopicExportReport report, List<RescueStep> steps, ToolJson tool) {
+  public static Map<String, Object> of(TopicExportReport report, RescuePlan plan, ToolJson tool) {
     Map<String, Object> json = head("logdiff-topic-export/1", tool);
     json.put("records", report.records());
     json.put("complete", report.isComplete());
@@ -41,7 +41,7 @@ public final class RescueJson {
             .toList());
     json.put("failures", report.failures());
     json.put("notExamined", report.notExamined().stream().map(NotExaminedJson::of).toList());
-    return withSteps(json, steps);
+    return withSteps(json, plan);
   }
 
   private static Map<String, Object> withExport(Map<String, Object> json, ExportReport report) {
@@ -64,10 +64,7 @@ public final class RescueJson {
   }
 
   public static Map<String, Object> of(
-      SalvageReport report,
-      List<RescueStep> withoutDowntime,
-      List<RescueStep> steps,
-      ToolJson tool) {
+      SalvageReport report, RescuePlan withoutDowntime, RescuePlan plan, ToolJson tool) {
     Map<String, Object> json = head("logdiff-salvage/1", tool);
     json.put("source", report.source().toString());
     json.put("partition", report.replacement().partition().toString());
@@ -100,14 +97,14 @@ public final class RescueJson {
     json.put("topicState", Names.hyphenated(report.replacement().topic()));
     json.put("unverifiedGaps", report.balance().unverifiedGaps());
     tail(json, report.holes(), report.omissions(), report.open(), report.notExamined());
-    json.put("stepsWithoutDowntime", withoutDowntime.stream().map(StepJson::of).toList());
+    json.put("stepsWithoutDowntime", withoutDowntime.steps().stream().map(StepJson::of).toList());
     json.put("variablesWithoutDowntime", PlanWords.variables(PlanWords.of(withoutDowntime)));
-    return withSteps(json, steps);
+    return withSteps(json, plan);
   }
 
-  private static Map<String, Object> withSteps(Map<String, Object> json, List<RescueStep> steps) {
-    json.put("steps", steps.stream().map(StepJson::of).toList());
-    json.put("variables", PlanWords.variables(PlanWords.of(steps)));
+  private static Map<String, Object> withSteps(Map<String, Object> json, RescuePlan plan) {
+    json.put("steps", plan.steps().stream().map(StepJson::of).toList());
+    json.put("variables", PlanWords.variables(PlanWords.of(plan)));
     return json;
   }
 
@@ -199,9 +196,13 @@ public final class RescueJson {
       String risk,
       String type,
       @JsonInclude(JsonInclude.Include.NON_NULL) String partition,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations) {
-    static StepJson of(RescueStep step) {
-      Advice advice = PlanWords.of(step);
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations,
+      String effect,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> saves,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlanJson.UndoJson> undo) {
+    static StepJson of(RescuePlan.Step reviewed) {
+      Advice advice = PlanWords.of(reviewed);
+      RescueStep step = reviewed.action();
       return new StepJson(
           advice.title(),
           advice.instructions().stream().map(PlanJson.InstructionJson::of).toList(),
@@ -211,7 +212,10 @@ public final class RescueJson {
                   && salvage.action() == RescueStep.SalvageAction.REPLACE_DIRECTORY
               ? salvage.replacement().partition().toString()
               : null,
-          OperationJson.of(step.operations(), advice));
+          OperationJson.of(step.operations(), advice),
+          Names.hyphenated(step.effect()),
+          reviewed.saves().stream().map(save -> save.type().id()).toList(),
+          advice.undo().stream().map(PlanJson.UndoJson::of).toList());
     }
   }
 }

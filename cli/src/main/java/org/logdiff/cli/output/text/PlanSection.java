@@ -155,7 +155,14 @@ public final class PlanSection {
       String lead = number++ + ". ";
       page.blank();
       page.item(INDENT, lead, step.title() + ".");
-      instructions(step, INDENT + lead.length());
+      instructions(step.instructions(), step.risk(), INDENT + lead.length());
+    }
+    List<Advice.Instruction> undo =
+        steps.stream().flatMap(step -> step.undo().stream()).distinct().toList();
+    if (!undo.isEmpty()) {
+      page.blank();
+      page.heading(INDENT, Style.STRONG, "If a step turns out to be wrong");
+      instructions(undo, null, INDENT);
     }
   }
 
@@ -238,14 +245,19 @@ public final class PlanSection {
   }
 
   private void instructions(Advice advice, int indent) throws IOException {
-    for (Advice.Instruction instruction : advice.inFull()) {
+    instructions(advice.inFull(), advice.risk(), indent);
+  }
+
+  private void instructions(List<Advice.Instruction> all, String risk, int indent)
+      throws IOException {
+    for (Advice.Instruction instruction : all) {
       page.item(indent, "- ", instruction.text());
       for (Command command : instruction.commands()) {
         page.command(indent + INDENT, lists.shortened(command));
       }
     }
-    if (advice.risk() != null) {
-      page.item(indent, "Risk: ", advice.risk());
+    if (risk != null) {
+      page.item(indent, "Risk: ", risk);
     }
   }
 }

@@ -1,0 +1,33 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+
+/**
+ * The steps of {@code export} or {@code salvage}. As in a {@link Plan}, the only constructor hands
+ * them to {@link PlanReview}, so they cannot be printed without their saves.
+ */
+public final class RescuePlan {
+  private final List<Step> steps;
+
+  /**
+   * @param saves the saves with which the step begins, once it has stopped its brokers
+   */
+  public record Step(List<Save> saves, RescueStep action) {}
+
+  /**
+   * @param hosts the brokers on which the save runs; null if it reads the running cluster
+   */
+  public record Save(ActionType type, Nodes hosts) {}
+
+  /**
+   * @param hasOpenTransaction whether one of the logs that were read has an open transaction
+   */
+  RescuePlan(List<RescueStep> draft, boolean hasOpenTransaction) {
+    steps = PlanReview.ofRescue(RescueProofCheck.checked(draft), hasOpenTransaction);
+  }
+
+  /** In order; empty if nothing is to be done. */
+  public List<Step> steps() {
+    return steps;
+  }
+}

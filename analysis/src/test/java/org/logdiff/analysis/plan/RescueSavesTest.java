@@ -1,0 +1,158 @@
+package org.logdiff.analysis.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.format.TopicPartition;
+
+/** Whatever the evidence shows, the steps of export and salvage save before they can destroy. */
+class RescueSavesTest {
+  private static final int SEEDS = 500;
+
+  @Test
+  void eachStartFollowsOneSaveOfItsBrokersThatWasMadeSinceTheirStop() {
+    int starts = 0;
+    for (int seed = 0; seed < SEEDS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      boolean isOpen = random.nextBoolean();
+      RescuePlan plan =
+          seed % 2 == 0
+              ? salvage(random, isOpen)
+              : export(
+                  random,
+                  List.of(file("a", origin(random), isOpen), file("b", origin(random), false)));
+      List<Advice.Instruction> sinceStop = new ArrayList<>();
+      for (RescuePlan.Step step : plan.steps()) {
+        Advice advice = PlanWords.of(step);
+        List<Operation> operations = step.action().operations();
+        List<Integer> places = advice.placesOf(operations);
+        for (int i = 0; i < advice.instructions().size(); i++) {
+          for (int o = 0; o < operations.size(); o++) {
+            Operation operation = operations.get(o);
+            if (places.get(o) == i && operation.type() == Operation.Type.STOP) {
+              sinceStop.clear();
+            } else if (places.get(o) == i && operation.starts()) {
+              starts++;
+              List<Nodes> started = List.of(operation.nodes());
+              assertEquals(started, hostsOf(sinceStop, " --tails "), "seed " + seed);
+              assertEquals(
+                  isOpen ? started : List.of(),
+                  hostsOf(sinceStop, " --transaction open "),
+                  "seed " + seed);
+              assertEquals(ActionType.Effect.DESTROYS, step.action().effect());
+              assertFalse(
+                  commands(sinceStop).matches("(?s).*cp -R .* --tails .*"),
+                  "the save would copy the salvaged log");
+            }
+          }
+          sinceStop.add(advice.instructions().get(i));
+        }
+        assertTrue(step.saves().isEmpty() || !commands(advice.undo()).isEmpty());
+      }
+    }
+    assertTrue(starts > SEEDS / 2);
+  }
+
+  @Test
+  void recordsAreProducedAfterABackupOfEachTopicThatMayBeCompacted() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      List<ExportedFile> files =
+          List.of(file("a", origin(random), false), file("b", origin(random), false));
+      List<Advice> steps = PlanWords.of(export(random, files));
+      String first = commands(steps.get(steps.size() - 1).instructions().subList(0, 1));
+      for (ExportedFile file : files) {
+        assertEquals(
+            !file.origin().isShownUncompacted()
+                || file.origin().topic() == Replacement.Topic.CREATED_AGAIN,
+            first.matches(
+                "logdiff collect --whole .* (--topic %s|-p %<s-0) .*".formatted(file.topic())),
+            "seed " + seed + ": " + first);
+      }
+    }
+  }
+
+  private static List<Nodes> hostsOf(List<Advice.Instruction> instructions, String option) {
+    return instructions.stream()
+        .filter(each -> commands(List.of(each)).contains(option))
+        .map(Advice.Instruction::hosts)
+        .toList();
+  }
+
+  private static String commands(List<Advice.Instruction> instructions) {
+    return instructions.stream()
+        .flatMap(each -> each.commands().stream())
+        .map(Command::text)
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static RescuePlan export(SplittableRandom random, List<ExportedFile> files) {
+    return RescuePlanner.ofExport(
+        files,
+        random.nextBoolean() ? ExportedFile.Producer.KCAT : ExportedFile.Producer.CONSOLE_PRODUCER,
+        false);
+  }
+
+  private static ExportedFile file(String topic, Origin origin, boolean isOpen) {
+    return new ExportedFile(
+        Path.of(topic + "-0.txt"),
+        Optional.of(new TopicPartition(topic, 0)),
+        origin,
+        List.of(),
+        1,
+        1,
+        true,
+        isOpen);
+  }
+
+  private static RescuePlan salvage(SplittableRandom random, boolean isOpen) {
+    List<Replacement.Copy> copies =
+        IntStream.rangeClosed(1, random.nextInt(1, 4))
+            .mapToObj(node -> new Replacement.Copy(new Broker("k" + node, node), 0))
+            .toList();
+    return RescuePlanner.ofSalvage(
+        new Replacement(
+            new TopicPartition("foo", 0),
+            Path.of("salvaged"),
+            1,
+            origin(random),
+            random.nextBoolean(),
+            copies,
+            random.nextBoolean() ? Optional.empty() : Optional.of(List.of()),
+            List.of(),
+            random.nextBoolean(),
+            random.nextBoolean(),
+            Optional.empty(),
+            List.of(),
+            isOpen,
+            ClusterIsrs.UNKNOWN),
+        random.nextBoolean());
+  }
+
+  private static Origin origin(SplittableRandom random) {
+    List<Replacement.Topic> topics = List.of(Replacement.Topic.values());
+    return new Origin(
+        topics.get(random.nextInt(topics.size())),
+        random.nextBoolean(),
+        random.nextBoolean(),
+        random.nextBoolean(),
+        List.of(),
+        Map.of(),
+        random.nextBoolean());
+  }
+}
