@@ -310,6 +310,12 @@ class BrokerLogsOptionTest {
   }
 
   @Test
+  void aMistypedPathIsSaidNotToExist() {
+    String said = console(2, words("--broker-logs", folder.resolve("lgos"))).err();
+    assertTrue(said.contains("lgos: no such file or directory"), said);
+  }
+
+  @Test
   void whatIsMissingIsNamed() throws IOException {
     Path cut =
         Files.write(

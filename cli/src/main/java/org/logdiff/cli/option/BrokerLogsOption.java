@@ -1,6 +1,7 @@
 package org.logdiff.cli.option;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.cli.input.logs.TextLogFiles;
+import org.logdiff.format.privacy.Shown;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -36,6 +38,12 @@ public final class BrokerLogsOption {
   public Optional<BrokerLogs> given(
       CommandLine command, boolean hidesNames, Consumer<String> complaints) {
     if (logs == null && !paths.isEmpty()) {
+      for (Path path : paths) {
+        if (Files.notExists(path)) {
+          throw new ParameterException(
+              command, NAME + ": " + Shown.path(path) + ": no such file or directory");
+        }
+      }
       try {
         logs = TextLogFiles.read(paths, hidesNames, complaints);
       } catch (IOException e) {
