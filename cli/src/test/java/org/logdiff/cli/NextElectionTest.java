@@ -200,9 +200,9 @@ class NextElectionTest {
   void consumersDoNotGetRecordsAboveAHighWatermarkThatStandsStill() throws IOException {
     cluster.shortened(2, 0).shortened(3, 0).withHighWatermarksAt36().ledBy(1, false, 3);
     assertSays("that election can follow a restart of broker 1", compare());
-    assertSays(
-        "above-high-watermark",
-        JsonRun.of("key", "n", cluster.broker(1).getParent(), "-p", "foo-0"));
+    JsonNode key = JsonRun.of("key", "n", cluster.broker(1).getParent(), "-p", "foo-0");
+    assertSays("above-high-watermark", key);
+    assertSays("Before any broker restarts, save the records", key);
   }
 
   private JsonNode start(int node, String... options) throws IOException {

@@ -16,6 +16,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,22 @@ class RemovedOffsetTest {
     Program.run(test.console, "key", "mailer", folder.toString(), "-t", "__consumer_offsets");
 
     OldCluster.assertSays(test.out() + test.err(), words);
+  }
+
+  @Test
+  void theOffsetsAreSavedBeforeAReset(@TempDir Path folder) throws IOException {
+    byte[] key =
+        MessageUtil.toVersionPrefixedBytes(
+            (short) 1, new OffsetCommitKey().setGroup("mailer").setTopic("rides"));
+    write(
+        folder.resolve("__consumer_offsets-0"),
+        0,
+        List.of(new SimpleRecord(COMMITTED_MS, key, null)));
+    TestConsole test = TestConsole.pipe();
+    Program.run(test.console, "key", "mailer", folder.toString(), "-t", "__consumer_offsets");
+    OldCluster.assertSays(
+        test.out(),
+        "save the output of kafka-consumer-groups.sh --describe, and run that tool with --reset-offsets");
   }
 
   static void write(Path partition, long baseOffset, List<SimpleRecord> records)

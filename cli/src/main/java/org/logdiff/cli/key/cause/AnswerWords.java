@@ -170,9 +170,9 @@ public final class AnswerWords {
         .detail(
             "Until then, consumers get only the key's records below that offset, if it has any. The election of another replica can discard the later records, although a producer with acks=1 got an acknowledgement.")
         .advise(
-            "Before any broker restarts, see which records an election would discard:",
-            Command.comparison().and(partitionOption()))
-        .advise("Bring " + ShortIsr.brokers(isr.awaited()) + " back into the ISR.");
+            "Before any broker restarts, save the records that an election would discard, by this plan:",
+            Command.comparison().and(partitionOption(), "--plan"))
+        .advise("Then bring " + ShortIsr.brokers(isr.awaited()) + " back into the ISR.");
     return "Consumers do not get the %s at %s, because the high watermark stands at %d."
         .formatted(
             held.write().isTombstone() ? "tombstone" : "value",

@@ -95,7 +95,9 @@ public final class GroupOffsetWords {
                     answer),
         () ->
             answer.advise(
-                "Stop the group's consumers, and choose their position with kafka-consumer-groups.sh --reset-offsets. The log no longer has the last commit."));
+                "The log no longer has the last commit. To choose the group's position, "
+                    + ResetWords.SAVE_AND_RESET
+                    + "."));
     if (removed.reason() != RemovedOffset.Reason.EXPIRED) {
       answer.detail(
           "The deletion of the group, of its offsets or of the topic writes the same tombstone.");

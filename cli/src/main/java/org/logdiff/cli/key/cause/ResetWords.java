@@ -15,6 +15,10 @@ import org.logdiff.format.privacy.Shown;
 
 /** The answer for a committed offset that was removed, went back, or fell below the log start. */
 record ResetWords(GroupOffset offset) {
+  /** The group may have committed since the evidence was read, and a reset overwrites that. */
+  static final String SAVE_AND_RESET =
+      "stop its consumers, save the output of kafka-consumer-groups.sh --describe, and run that tool with --reset-offsets";
+
   /** Empty if the commits show nothing of the kind, or the key has a graver cause. */
   Optional<Answer> answer(KeyAnswer facts) {
     OffsetCommitRecord last = offset.trail().last().orElseThrow();
@@ -103,8 +107,9 @@ record ResetWords(GroupOffset offset) {
   void advise(String purpose, OffsetCommitRecord commit, long replacedMs, Answer answer) {
     if (offset.originOf(commit, replacedMs) == Origin.THIS_TOPIC) {
       answer.advise(
-          "%s, stop its consumers, and run kafka-consumer-groups.sh --reset-offsets --to-offset %d for this partition."
-              .formatted(purpose, Math.max(commit.offset(), offset.logStartOffset())));
+          "%s, %s --to-offset %d for this partition."
+              .formatted(
+                  purpose, SAVE_AND_RESET, Math.max(commit.offset(), offset.logStartOffset())));
     } else {
       answer.advise(
           "Before you move the group, find out whether the topic was created again after %s, because the old offset would skip records of a new topic.%s"
