@@ -396,7 +396,12 @@ class RecordsAccountedForTest {
 
   private String swap(Path logDir) throws IOException {
     JsonNode report = new ObjectMapper().readTree(salvage(0, logDir, "--json", "-"));
-    return report.get("steps").get(0).get("instructions").get(0).get("commands").get(0).asText();
+    return report.at("/steps/0").findValues("commands").stream()
+        .flatMap(JsonNode::valueStream)
+        .map(JsonNode::asText)
+        .filter(command -> command.contains(" cp -R "))
+        .findFirst()
+        .orElseThrow();
   }
 
   private int shell(String command, Path logDir, String path) throws Exception {

@@ -21,8 +21,7 @@ public record ExportedFile(
     List<String> settings,
     long records,
     int largestRecordBytes,
-    boolean isComplete,
-    boolean hasOpenTransaction) {
+    boolean isComplete) {
   /** What both producers take by default, less room for a batch's header. */
   private static final int USUAL_RECORD_BYTES = 990_000;
 

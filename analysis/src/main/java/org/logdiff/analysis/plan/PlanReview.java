@@ -58,11 +58,11 @@ final class PlanReview {
   }
 
   /**
-   * The same for the steps of {@code export} and {@code salvage}. These commands do not compare a
+   * The same for the steps of {@code export} and {@code salvage}. These commands do not read a
    * broker's other partitions, so no start is exempt. The saves for a start follow the stop,
    * because after the replacement they could copy the whole salvaged log.
    */
-  static List<RescuePlan.Step> ofRescue(List<RescueStep> draft, boolean hasOpenTransaction) {
+  static List<RescuePlan.Step> ofRescue(List<RescueStep> draft) {
     List<List<RescuePlan.Save>> saves = new ArrayList<>();
     List<RescuePlan.Save> forStart = null;
     for (RescueStep step : draft) {
@@ -74,9 +74,7 @@ final class PlanReview {
       }
       if (starts) {
         Nodes hosts = step.started().orElseThrow();
-        if (hasOpenTransaction) {
-          forStart.add(new RescuePlan.Save(Note.SAVE_OPEN_RECORDS, hosts));
-        }
+        forStart.add(new RescuePlan.Save(Note.SAVE_OPEN_RECORDS, hosts));
         forStart.add(new RescuePlan.Save(Note.KEEP_UNCOMMITTED_TAIL, hosts));
       }
       if (Stake.REPLICAS.isRaisedBy(step)) {

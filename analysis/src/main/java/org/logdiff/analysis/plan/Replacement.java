@@ -36,7 +36,6 @@ public record Replacement(
     boolean expires,
     Optional<OffsetRange> deletedLeftOut,
     List<String> export,
-    boolean hasOpenTransaction,
     ClusterIsrs isrs) {
 
   /** What has become of the topic that the records were written to. */

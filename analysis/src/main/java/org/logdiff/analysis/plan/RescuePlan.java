@@ -19,11 +19,8 @@ public final class RescuePlan {
    */
   public record Save(ActionType type, Nodes hosts) {}
 
-  /**
-   * @param hasOpenTransaction whether one of the logs that were read has an open transaction
-   */
-  RescuePlan(List<RescueStep> draft, boolean hasOpenTransaction) {
-    steps = PlanReview.ofRescue(RescueProofCheck.checked(draft), hasOpenTransaction);
+  RescuePlan(List<RescueStep> draft) {
+    steps = PlanReview.ofRescue(RescueProofCheck.checked(draft));
   }
 
   /** In order; empty if nothing is to be done. */

@@ -24,9 +24,7 @@ public final class RescuePlanner {
    */
   public static RescuePlan ofExport(
       List<ExportedFile> all, ExportedFile.Producer producer, boolean wantsDeleted) {
-    return new RescuePlan(
-        exportSteps(all, producer, wantsDeleted),
-        all.stream().anyMatch(ExportedFile::hasOpenTransaction));
+    return new RescuePlan(exportSteps(all, producer, wantsDeleted));
   }
 
   private static List<RescueStep> exportSteps(
@@ -84,8 +82,7 @@ public final class RescuePlanner {
    * @param keepsStopped whether another plan starts the broker, after further repairs
    */
   public static RescuePlan ofSalvage(Replacement replacement, boolean keepsStopped) {
-    return new RescuePlan(
-        salvageSteps(replacement, keepsStopped), replacement.hasOpenTransaction());
+    return new RescuePlan(salvageSteps(replacement, keepsStopped));
   }
 
   private static List<RescueStep> salvageSteps(Replacement replacement, boolean keepsStopped) {
@@ -137,8 +134,7 @@ public final class RescuePlanner {
     return new RescuePlan(
         replacement.export().isEmpty()
             ? List.of()
-            : List.of(step(SalvageAction.EXPORT_INSTEAD, replacement)),
-        replacement.hasOpenTransaction());
+            : List.of(step(SalvageAction.EXPORT_INSTEAD, replacement)));
   }
 
   /** The settings with which a topic keeps old records until its consumers have them. */

@@ -433,18 +433,14 @@ public final class Salvage {
         writer.repairedMarkers,
         List.copyOf(draft.epochs.repaired().keySet()),
         writer.resetEpochs,
-        stillOpen(draft, writer),
+        unended(draft, Outcome.OPEN).stream()
+            .filter(open -> writer.isOpen(open.producerId()))
+            .toList(),
         unused,
         start,
         errors,
         replacement(draft, writer, start, errors),
         unread().addedTo(notes));
-  }
-
-  private List<UnendedTransaction> stillOpen(Draft draft, DirectoryWriter writer) {
-    return unended(draft, Outcome.OPEN).stream()
-        .filter(open -> writer.isOpen(open.producerId()))
-        .toList();
   }
 
   private UnreadFiles unread() {
@@ -574,7 +570,6 @@ public final class Salvage {
             .map(Entry::offsets)
             .findFirst(),
         exportArguments(),
-        !stillOpen(draft, writer).isEmpty(),
         ClusterIsrs.read(
             given.replica().view(),
             Stream.concat(Stream.of(request.directories()), request.beside().stream()).toList(),

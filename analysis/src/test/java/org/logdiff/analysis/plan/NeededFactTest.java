@@ -87,7 +87,6 @@ class NeededFactTest {
             false,
             Optional.of(new OffsetRange(0, 9)),
             List.of(),
-            false,
             ClusterIsrs.UNKNOWN);
     List<RescueStep> steps =
         RescuePlanner.ofSalvage(replacement, false).steps().stream()

@@ -133,8 +133,7 @@ class ProofCheckTest {
             List.of(),
             1,
             1,
-            true,
-            false);
+            true);
     return new RescueStep.OfExport(
         RescueStep.ExportAction.PRODUCE_RECORDS,
         List.of(file),
@@ -162,7 +161,6 @@ class ProofCheckTest {
             false,
             Optional.empty(),
             List.of(),
-            false,
             ClusterIsrs.UNKNOWN),
         operations);
   }

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -29,13 +30,11 @@ class RescueSavesTest {
     int starts = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      boolean isOpen = random.nextBoolean();
+
       RescuePlan plan =
           seed % 2 == 0
-              ? salvage(random, isOpen)
-              : export(
-                  random,
-                  List.of(file("a", origin(random), isOpen), file("b", origin(random), false)));
+              ? salvage(random)
+              : export(random, List.of(file("a", origin(random)), file("b", origin(random))));
       List<Advice.Instruction> sinceStop = new ArrayList<>();
       for (RescuePlan.Step step : plan.steps()) {
         Advice advice = PlanWords.of(step);
@@ -45,15 +44,14 @@ class RescueSavesTest {
           for (int o = 0; o < operations.size(); o++) {
             Operation operation = operations.get(o);
             if (places.get(o) == i && operation.type() == Operation.Type.STOP) {
+              assertEquals(
+                  List.of(), advice.instructions().get(i).commands(), "the stop stands alone");
               sinceStop.clear();
             } else if (places.get(o) == i && operation.starts()) {
               starts++;
               List<Nodes> started = List.of(operation.nodes());
               assertEquals(started, hostsOf(sinceStop, " --tails "), "seed " + seed);
-              assertEquals(
-                  isOpen ? started : List.of(),
-                  hostsOf(sinceStop, " --transaction open "),
-                  "seed " + seed);
+              assertEquals(started, hostsOf(sinceStop, " --transaction open "), "seed " + seed);
               assertEquals(ActionType.Effect.DESTROYS, step.action().effect());
               assertFalse(
                   commands(sinceStop).matches("(?s).*cp -R .* --tails .*"),
@@ -72,8 +70,7 @@ class RescueSavesTest {
   void recordsAreProducedAfterABackupOfEachTopicThatMayBeCompacted() {
     for (int seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      List<ExportedFile> files =
-          List.of(file("a", origin(random), false), file("b", origin(random), false));
+      List<ExportedFile> files = List.of(file("a", origin(random)), file("b", origin(random)));
       List<Advice> steps = PlanWords.of(export(random, files));
       String first = commands(steps.get(steps.size() - 1).instructions().subList(0, 1));
       for (ExportedFile file : files) {
@@ -85,6 +82,33 @@ class RescueSavesTest {
             "seed " + seed + ": " + first);
       }
     }
+  }
+
+  /** A newer value can have headers or any bytes, and a deleted key may have no tombstone left. */
+  @Test
+  void theWayBackTakesAnyValueAndDeletesWithTheProducerThatWrote() {
+    Origin origin =
+        new Origin(
+            Replacement.Topic.CREATED_AGAIN, false, false, false, List.of(), Map.of(), false);
+    Map.of(
+            ExportedFile.Producer.KCAT,
+            "kcat -P .* -t a -p .* -Z",
+            ExportedFile.Producer.CONSOLE_PRODUCER,
+            "kafka-console-producer.sh .* --topic a .*null.marker.*")
+        .forEach(
+            (producer, tombstones) -> {
+              List<Advice> steps =
+                  PlanWords.of(RescuePlanner.ofExport(List.of(file("a", origin)), producer, false));
+              assertLinesMatch(
+                  List.of(
+                      "now=.* && logdiff collect --whole .*",
+                      "logdiff export .*now.* --skip-open --out undone.jsonl",
+                      "logdiff export .*SAVED.* --skip-open --latest --out replaced.jsonl",
+                      "logdiff explain --produce-program >ProduceRecords.java",
+                      "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl undone.jsonl",
+                      "sed .*KEYS.* " + tombstones),
+                  commands(steps.get(steps.size() - 1).undo()).lines().toList());
+            });
   }
 
   private static List<Nodes> hostsOf(List<Advice.Instruction> instructions, String option) {
@@ -108,7 +132,7 @@ class RescueSavesTest {
         false);
   }
 
-  private static ExportedFile file(String topic, Origin origin, boolean isOpen) {
+  private static ExportedFile file(String topic, Origin origin) {
     return new ExportedFile(
         Path.of(topic + "-0.txt"),
         Optional.of(new TopicPartition(topic, 0)),
@@ -116,11 +140,10 @@ class RescueSavesTest {
         List.of(),
         1,
         1,
-        true,
-        isOpen);
+        true);
   }
 
-  private static RescuePlan salvage(SplittableRandom random, boolean isOpen) {
+  private static RescuePlan salvage(SplittableRandom random) {
     List<Replacement.Copy> copies =
         IntStream.rangeClosed(1, random.nextInt(1, 4))
             .mapToObj(node -> new Replacement.Copy(new Broker("k" + node, node), 0))
@@ -139,7 +162,6 @@ class RescueSavesTest {
             random.nextBoolean(),
             Optional.empty(),
             List.of(),
-            isOpen,
             ClusterIsrs.UNKNOWN),
         random.nextBoolean());
   }

@@ -132,8 +132,7 @@ final class ExportTarget {
                 writer.readerSettings(),
                 report.records(),
                 writer.largestRecordBytes(),
-                report.refused().isEmpty(),
-                !report.unended().isEmpty())));
+                report.refused().isEmpty())));
   }
 
   /** False once the reader of standard output has gone. */

@@ -13,6 +13,9 @@ import org.logdiff.analysis.plan.RescueStep;
 final class ExportWords {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
+  private static final Command KCAT =
+      Command.of("kcat -P", "-b \"$BOOTSTRAP_SERVER\"", "${KCAT_CONFIG:+-F \"$KCAT_CONFIG\"}");
+
   private ExportWords() {}
 
   static Advice of(RescueStep.OfExport step) {
@@ -144,8 +147,7 @@ final class ExportWords {
 
   private static Command kcat(List<ExportedFile> files) {
     ExportedFile first = files.get(0);
-    return Command.of("kcat -P", "-b \"$BOOTSTRAP_SERVER\"", "${KCAT_CONFIG:+-F \"$KCAT_CONFIG\"}")
-        .and("-t " + topicOf(first))
+    return KCAT.and("-t " + topicOf(first))
         .and(
             first
                 .partition()
@@ -155,6 +157,26 @@ final class ExportWords {
         .and("-X enable.idempotence=true")
         .and(ifLarge(files, "-X message.max.bytes="))
         .and(first.settings().stream().map(Shell::word).toList());
+  }
+
+  /**
+   * The step's own producer writes the tombstones, so they reach the partitions that its records
+   * did.
+   */
+  static Command deleteKeys(RescueStep.OfExport step) {
+    List<String> topics = step.overwriting().stream().map(ExportWords::topicOf).distinct().toList();
+    String topic = topics.size() == 1 ? topics.get(0) : "\"${TOPIC:?}\"";
+    return step.producer() == Producer.KCAT
+        ? Command.of("sed -n 's/.$/&<|>/p' \"${KEYS:?}\" |")
+            .and(KCAT.parts())
+            .and("-t " + topic, "-p \"${PARTITION:?}\"", "-K '<|>'", "-Z")
+        : Command.of("sed -n 's/.$/&<|><null>/p' \"${KEYS:?}\" |")
+            .and(TOOLS.consoleProducer().parts())
+            .and(
+                "--topic " + topic,
+                "--property parse.key=true",
+                "--property 'key.separator=<|>'",
+                "--property 'null.marker=<null>'");
   }
 
   private static List<String> ifLarge(List<ExportedFile> files, String limitOption) {

@@ -56,7 +56,7 @@ public final class PlanWords {
   public static Advice of(RescuePlan.Step step) {
     Advice advice = withoutSaves(step.action()).after(RescueSaveWords.of(step));
     return step.action() instanceof RescueStep.OfSalvage salvage && salvage.has(Operation.Type.STOP)
-        ? advice.beginning(0, new StopWords(salvage.replacement().stop()).warning())
+        ? advice.after(RescueWords.stop(salvage.replacement()))
         : advice;
   }
 

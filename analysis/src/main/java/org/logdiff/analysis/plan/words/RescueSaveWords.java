@@ -43,7 +43,6 @@ final class RescueSaveWords {
     return advice.build();
   }
 
-  /** The way back has no {@code --latest}, because that option leaves out a key's tombstone. */
   private static void backUp(RescueStep.OfExport step, AdviceBuilder advice) {
     List<String> topics =
         step.overwriting().stream()
@@ -59,22 +58,40 @@ final class RescueSaveWords {
                 .map(each -> List.of("-p " + Shell.word(each.toString())))
                 .orElse(topics)
             : topics;
-    advice
-        .say(
-            "In a compacted topic, the cleaner removes the values that these records replace. Unless cleanup.policy is only delete, pause the producers of these keys, and make a backup first.",
-            ClusterWords.fromCluster("logdiff collect --whole")
-                .and(written)
-                .and("--to " + BrokerFiles.newFolder("fetched")))
-        .toUndo(
-            "Only if a key's newer value was replaced, export that key from the backup, and follow the steps that the export prints. SAVED is the backup's folder. Repeat --key for more keys, or leave it out if no application has written since the backup.",
-            Command.of("logdiff export \"${SAVED:?}\"/*")
-                .and(written)
-                .and(
-                    "--key \"${KEY:?}\"",
-                    "--as "
-                        + (step.producer() == ExportedFile.Producer.KCAT
-                            ? "kcat"
-                            : "console-producer"),
-                    "--out " + BrokerFiles.newFolder("replaced") + "/"));
+    advice.say(
+        "If cleanup.policy has compact, the cleaner removes the values that these records replace. Only in that case, pause the producers of these keys, and make a backup first. If it exits with status 2 because a broker is down, a copy of each partition's leader is enough.",
+        collect(written, BrokerFiles.newFolder("fetched")));
+    restore(written, advice);
+    advice.toUndo(
+        "The program names the keys that had no value in the backup. Only if such a key should not exist, delete it. KEYS is a file with one such key in each line"
+            + (step.producer() == ExportedFile.Producer.KCAT
+                ? ", and PARTITION is the number of their partition."
+                : "."),
+        ExportWords.deleteKeys(step));
+  }
+
+  /**
+   * The program takes the values back, because kcat and the console producer cannot write every
+   * record. Its second file tells it which records it may override.
+   */
+  private static void restore(List<String> written, AdviceBuilder advice) {
+    advice.toUndo(
+        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. In both exports, repeat --key for more keys, or leave it out if no application has written since the backup. If a key is skipped as deleted, and a produced tombstone did that, run the last command again without undone.jsonl.",
+        Command.of("now=" + BrokerFiles.newFolder("now"), "&&")
+            .and(collect(written, "\"$now\"").parts()),
+        keys("${now:?}", written).and("--out undone.jsonl"),
+        keys("${SAVED:?}", written).and("--latest", "--out replaced.jsonl"),
+        SaveWords.GET_PROGRAM,
+        SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl"));
+  }
+
+  private static Command collect(List<String> written, String folder) {
+    return ClusterWords.fromCluster("logdiff collect --whole").and(written).and("--to " + folder);
+  }
+
+  private static Command keys(String folder, List<String> written) {
+    return Command.of("logdiff export \"" + folder + "\"/*")
+        .and(written)
+        .and("--key \"${KEY:?}\"", "--skip-open");
   }
 }

@@ -137,8 +137,20 @@ public final class RescueWords {
         .build();
   }
 
-  private Advice replace() {
+  /**
+   * The stop comes before the saves of its step, which would miss what a running broker appends.
+   */
+  static Advice.Instruction stop(Replacement replacement) {
+    return new Advice.Instruction(
+        (replacement.awaitsOtherPartitions()
+                ? "Salvage the topic's other partitions first, so that one stop is enough for all. "
+                : "")
+            + new StopWords(replacement.stop()).warning()
+            + " Then stop each of these brokers.",
+        List.of());
+  }
 
+  private Advice replace() {
     List<String> brokers =
         replacement.brokers().stream().map(copy -> copy.broker().name()).toList();
     boolean isEmptyThere = replacement.replacesEmptyDirectory();
@@ -152,9 +164,7 @@ public final class RescueWords {
             + Figures.bytes(replacement.logBytes())
             + " of free space. The old directory is kept, and nothing is changed if the copy fails or "
             + (isEmptyThere ? "it has records." : "its log has changed since it was read.");
-    if (replacement.awaitsOtherPartitions()) {
-      advice.say("Salvage the topic's other partitions first, so that one stop is enough for all.");
-    }
+
     if (isEmptyThere) {
       advice.say("Run this on each," + how, swap(0)).on(replacement.nodes());
     } else {

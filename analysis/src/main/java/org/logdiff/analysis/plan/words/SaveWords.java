@@ -25,9 +25,9 @@ import org.logdiff.analysis.report.Words;
  * The words for the saves that {@code PlanReview} adds, each with the way to put its content back.
  */
 public record SaveWords(Subject subject) {
-  private static final Command GET_PROGRAM =
+  static final Command GET_PROGRAM =
       Command.of("logdiff explain --produce-program", ">ProduceRecords.java");
-  private static final Command PRODUCE =
+  static final Command PRODUCE =
       Command.of(
           "kafka-run-class.sh ProduceRecords.java",
           "\"$BOOTSTRAP_SERVER\"",
