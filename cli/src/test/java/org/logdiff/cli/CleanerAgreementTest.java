@@ -171,6 +171,16 @@ class CleanerAgreementTest {
   }
 
   @Test
+  void keyPromisesNoStayOfATombstoneThatRetentionCanDelete() throws IOException {
+    write(1, "foo-0", 0);
+    Files.write(file(1, "foo-0", 0, "log"), batch(1, 0, "key-1", "v"));
+    assertFalse(run("key", "gone", broker(1)).contains("Retention"));
+
+    settings.set(0, "cleanup.policy=compact,delete");
+    says(run("key", "gone", broker(1)), "Retention can delete the tombstone sooner");
+  }
+
+  @Test
   void checkNamesTheOffsetBeyondDamageThatAStartWouldTruncate() throws IOException {
     write(1, "foo-0", 0);
     damage(4);

@@ -102,7 +102,7 @@ final class RiskSection {
     String assumes = absent.assumes() == null ? "." : ", assuming " + absent.assumes() + ".";
     String written =
         absent.losesFromMs() == Long.MAX_VALUE
-            ? "The current settings keep new tombstones and markers until it is back."
+            ? "Until it is back, the current settings keep new tombstones and markers from being compacted away."
             : "Unless it catches up by "
                 + Times.readable(absent.losesFromMs())
                 + " (in "

@@ -93,7 +93,7 @@ final class RiskSummary {
                       kept,
                       "tombstone or marker that a replica needs is",
                       "tombstones or markers that replicas need are")
-                  + " safe as long as the compaction settings stay as they are."));
+                  + " safe from compaction as long as the settings stay as they are."));
     }
     retention().ifPresent(paragraphs::add);
     GroupWords.paragraph(report).ifPresent(paragraphs::add);

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
+import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.deletion.HeldBack;
@@ -370,6 +371,11 @@ public final class AnswerWords {
               : "The tombstone itself stays for "
                   + Figures.setting(topic.config().value(ConfigKey.DELETE_RETENTION_MS))
                   + " after the cleaner has first passed it.");
+      RetentionRule retention = RetentionRule.of(topic.config());
+      if (retention.retentionMs() >= 0 || retention.retentionBytes() >= 0) {
+        answer.detail(
+            "Retention can delete the tombstone sooner, with all older records. logdiff clean shows what it deletes next.");
+      }
     }
     return "Consumers get no value for this key, because the tombstone at %s has deleted it."
         .formatted(at(subject, tombstone));
