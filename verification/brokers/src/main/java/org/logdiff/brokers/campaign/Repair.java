@@ -108,7 +108,6 @@ record Repair(Path directory, Recording recording, Questions questions, Tally ta
       } else if (prompt.contains("Type yes") && !part.contains("could not show")) {
         String step = last(STEP, said);
         if (done.add(step)) {
-
           doByHand(
               plan.actions().stream()
                   .filter(action -> action.path("title").asText().equals(step))
@@ -179,7 +178,6 @@ record Repair(Path directory, Recording recording, Questions questions, Tally ta
       if (BY_HAND.contains(action.path("type").asText())) {
         // The consumers will show what a command that refuses has left undone.
         for (String command : Questions.commands(action)) {
-
           tools.run("{ " + command + "; } || echo \"ended with $?\"");
         }
       }

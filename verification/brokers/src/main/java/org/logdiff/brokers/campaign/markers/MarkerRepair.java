@@ -27,10 +27,11 @@ import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 
 /**
- * Starts a cluster on a copy, asks logdiff about it, writes the planned markers by the printed
- * commands, and reads the records.
+ * Starts a cluster on a copy, asks logdiff about it, saves the records and writes the planned
+ * markers by the printed commands, and reads the records.
  */
 record MarkerRepair(Answers answers, Copy copy) {
+  private static final Set<String> SAVES = Set.of("save-open-records", "save-wrong-outcomes");
 
   void run(ClassArchives archives) throws Exception {
     try (Nodes nodes = new Nodes(answers.questions().folder(), answers.variety(), archives)) {
@@ -64,7 +65,8 @@ record MarkerRepair(Answers answers, Copy copy) {
     Running host = tools.hostInOneJvm();
     try {
       for (JsonNode action : plan.actions()) {
-        if (Said.MARKER_STEPS.containsKey(action.path("type").asText())) {
+        String type = action.path("type").asText();
+        if (Said.MARKER_STEPS.containsKey(type) || SAVES.contains(type)) {
           for (String command : Questions.commands(action)) {
             String said = tools.run("{ " + command + "; } || echo \"ended with $?\"");
             // txns ends with status 2 if it has a doubt about any transaction of its partitions.
