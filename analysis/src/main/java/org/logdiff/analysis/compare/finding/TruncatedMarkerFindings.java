@@ -35,6 +35,7 @@ record TruncatedMarkerFindings(
     return loss.isOpen() && !withoutData(loss).isEmpty();
   }
 
+  /** Data that damage or a missing segment may hide was not removed by a cleaner. */
   private List<Integer> withoutData(LostOnAll loss) {
     long offset = loss.offsets().last();
     int holders =
@@ -48,6 +49,7 @@ record TruncatedMarkerFindings(
             r ->
                 (holders & 1 << r) == 0
                     && context.ranges().get(r).covers(offset)
+                    && !context.ranges().get(r).mayHide(offset, offset)
                     && !isOpenOn(r, loss))
         .boxed()
         .toList();

@@ -248,7 +248,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   /** Kafka does not record a group's isolation level, nor where the group began to read. */
   private Optional<GroupStanding> passedOnAll(Group group) {
     List<Finding> passed =
-        wrongOnAll().stream().filter(each -> each.offset() < group.last.offset()).toList();
+        wrongOnAll().stream().filter(each -> earliestOffset(each) < group.last.offset()).toList();
     return passed.stream()
         .findFirst()
         .map(
@@ -260,10 +260,16 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                     CitedFindings.of(passed),
                     "committed "
                         + Passage.at(group.last)
-                        + ", beyond the transaction from offset "
-                        + first.offset(),
+                        + (first.offset() == null
+                            ? ", perhaps beyond the transaction, whose records are gone"
+                            : ", beyond the transaction from offset " + first.offset()),
                     null,
                     List.of(group.last)));
+  }
+
+  /** A transaction whose records are gone has no offset, but only a range in which it lay. */
+  private static long earliestOffset(Finding lostOnAll) {
+    return lostOnAll.candidateOffsets().get(0).first();
   }
 
   private void addPassages(Group group, String replica, List<GroupStanding> all) {

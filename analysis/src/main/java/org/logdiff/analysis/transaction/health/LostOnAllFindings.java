@@ -174,6 +174,32 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     return Stream.concat(forgotten, perhapsStuck(partition, losses, outlooks)).toList();
   }
 
+  /**
+   * The notes about further data that is open since an outage, and that the coordinator's entry is
+   * too old to judge. The comparison has a finding for such data.
+   */
+  public static List<NotExamined> unattributed(
+      String partition, List<LostOnAll> losses, List<Outlook> outlooks) {
+    return losses.stream()
+        .filter(loss -> loss.isOpen() && loss.question(partition).isEmpty())
+        .filter(loss -> outlooks.stream().anyMatch(each -> isUnattributed(each, loss)))
+        .map(
+            loss ->
+                LostOnAll.question(
+                    partition,
+                    loss.producerId(),
+                    loss.offsets(),
+                    "the records are still open after a change of leader, and the copy of __transaction_state may be older than they are. Before the producer goes on, run logdiff txns --open with --bootstrap-server, and follow its plan"))
+        .toList();
+  }
+
+  private static boolean isUnattributed(Outlook outlook, LostOnAll loss) {
+    return outlook.data().producerId() == loss.producerId()
+        && outlook.reason() == Outlook.Reason.ENTRY_OLDER
+        && outlook.mayBeJoined()
+        && !leavesOpen(outlook, loss);
+  }
+
   private static Stream<NotExamined> perhapsStuck(
       String partition, List<LostOnAll> losses, List<Outlook> outlooks) {
     return losses.stream()

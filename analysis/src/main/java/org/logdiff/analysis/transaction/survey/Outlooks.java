@@ -119,6 +119,7 @@ public final class Outlooks {
    */
   public void askAbout(TopicPartition partition, List<LostOnAll> losses, List<Outlook> open) {
     questions.addAll(LostOnAllFindings.unconfirmed(partition.toString(), losses, open));
+    questions.addAll(LostOnAllFindings.unattributed(partition.toString(), losses, open));
   }
 
   /** The markers that may be lost, among those that were asked about. */

@@ -31,8 +31,10 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -91,6 +93,22 @@ class PartitionReadersTest {
   @ValueSource(ints = {-1, 99})
   void aPositionBeyondTheEndIsNoAlarmByItself(int leaderEpoch) throws IOException {
     assertEquals(List.of(), with("healthy", 100_000, leaderEpoch).findings());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true", "4, true"})
+  void aGroupMayHavePassedATransactionWhoseRecordsAreGone(long offset, boolean mayHavePassed) {
+    Commits readers =
+        new Commits(compared(History.history("a b c d"), new ArrayList<>()), List.of());
+    readers.draft.setFindings(
+        List.of(
+            new FindingBuilder(FindingKind.MARKER_LOST_ON_ALL_REPLICAS, "1", null, "")
+                .among(null, List.of(new OffsetRange(1, 2)))
+                .build()));
+    readers.accept(position(offset, -1, AFTER_ALL_CAPTURES_MS));
+    assertEquals(
+        mayHavePassed ? List.of(GroupStanding.Standing.MAY_HAVE_READ) : List.of(),
+        standings(readers));
   }
 
   @Test

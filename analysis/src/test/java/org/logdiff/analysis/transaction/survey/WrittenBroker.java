@@ -51,6 +51,7 @@ final class WrittenBroker {
   private WrittenBroker otherPartition;
   private double[] leaderlessSeconds;
   private Double uncleanElectionSeconds;
+  private boolean endsOutageUncleanly;
   private long nextOffset;
   private long nextStateOffset;
   private Long stateHighWatermark;
@@ -228,6 +229,14 @@ final class WrittenBroker {
     return outage().withMetadataLog();
   }
 
+  /**
+   * The election that ends the outage is marked as unclean, as that of the last known leader is.
+   */
+  WrittenBroker electedUncleanly() {
+    endsOutageUncleanly = true;
+    return this;
+  }
+
   /** After the outage. */
   WrittenBroker uncleanElection(double seconds) {
     uncleanElectionSeconds = seconds;
@@ -387,7 +396,8 @@ final class WrittenBroker {
           new PartitionChangeRecord()
               .setTopicId(new Uuid(1, 0))
               .setPartitionId(0)
-              .setLeader(i == 0 ? -1 : nodeId),
+              .setLeader(i == 0 ? -1 : nodeId)
+              .setLeaderRecoveryState((byte) (i == 1 && endsOutageUncleanly ? 1 : -1)),
           0);
     }
     if (uncleanElectionSeconds != null) {
