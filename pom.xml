@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.logdiff</groupId>
   <artifactId>logdiff-parent</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>logdiff</name>
   <description>Offline forensics for Apache Kafka logs: which replica lost which tombstone or marker</description>
@@ -33,7 +33,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time in the archives: two builds of one commit give the same bytes. -->
     <!-- The archives' files get this time. It must be later than the records of their samples. -->
-    <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
     <!-- Tests run much code a few times: the JVM's second compiler would cost more than it gives. -->
     <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <!-- The JUnit tags that are left out. Effort, in samples, explains them. -->
