@@ -1,5 +1,6 @@
 package org.logdiff.analysis.replica.slim;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +40,32 @@ class SlimJsonTest {
         "{'logDirs':{},'partitions':{'/d/foo-0':{'partition':'foo-0','replica':{'directory':'/d'},"
             + "'findings':[],'notExamined':[]}},'notes':[{'what':'a','why':'b'}]}",
         List.of("logDirs", "partitions", "partition", "replica", "notes", "what"));
+  }
+
+  record Sized(int size, int count) {
+    public boolean isLarge() {
+      return size > 1;
+    }
+
+    public boolean isUnique() {
+      return count == 1;
+    }
+
+    public boolean isEmpty() {
+      return size == 0;
+    }
+
+    public boolean isCounted() {
+      return count > 0;
+    }
+  }
+
+  @Test
+  void theOrderOfTheFieldsIsTheSameOnEveryJvm() throws IOException {
+    assertEquals(
+        "{'size':2,'count':1,'counted':true,'empty':false,'large':true,'unique':true}",
+        new String(SlimJson.write(new Sized(2, 1), text -> text), StandardCharsets.UTF_8)
+            .replace('"', '\''));
   }
 
   private static void assertNeeded(Class<?> type, String json, List<String> fields)
