@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,6 +54,21 @@ class PreallocatedIndexesTest {
       JsonRun.of(command, broker);
     }
     assertTrue(ReadOnlyFile.totalBytesRead() - before < INDEX_BYTES / 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "start", "collect"})
+  void theUnreadSpaceIsNamedOnce(String command) throws IOException {
+    letRun();
+    Files.write(broker.resolve("foo-1/00000000000000000000.index"), new byte[INDEX_BYTES]);
+    SlimRuns.Run run =
+        switch (command) {
+          case "collect" -> SlimRuns.run(command, broker, "--to", folder.resolve("slim.tar.zst"));
+          case "start" -> SlimRuns.run(command, broker, "--verbose");
+          default -> SlimRuns.run(command, broker, "-p", "foo-1", "--verbose");
+        };
+    String text = run.out() + run.err();
+    assertEquals(1, text.lines().filter(line -> line.contains(NOTE)).count(), text);
   }
 
   @Test

@@ -67,7 +67,8 @@ final class ReplicaFindings {
     return hasUnreadIndexTail
         ? Optional.of(
             new NotExamined(
-                context.name(), "preallocated index space", "Kafka does not read it", false))
+                    context.name(), "preallocated index space", "Kafka does not read it", false)
+                .withCause(NotExamined.Cause.PREALLOCATED_SPACE))
         : Optional.empty();
   }
 

@@ -345,10 +345,21 @@ public final class SlimCollector {
                             report.partitions().stream().map(CheckedPartition::findings)))
                 .flatMap(List::stream)
                 .toList()),
-        sources.stream().flatMap(source -> source.notes.stream()).toList(),
+        Stream.concat(
+                sources.stream().flatMap(source -> source.notes.stream()),
+                check.flatMap(SlimCollector::preallocatedSpace).stream())
+            .toList(),
         check.map(CheckReport::failures).orElse(List.of()).stream()
             .map(MarkedNames::plain)
             .toList());
+  }
+
+  /** The copy leaves out the same space of the indexes as the check. */
+  private static Optional<NotExamined> preallocatedSpace(CheckReport check) {
+    return check.partitions().stream()
+        .flatMap(partition -> partition.notExamined().stream())
+        .filter(note -> note.has(NotExamined.Cause.PREALLOCATED_SPACE))
+        .findFirst();
   }
 
   private void copy(OpenedDirectory directory, Treatments treatments, CopyWriter copy)

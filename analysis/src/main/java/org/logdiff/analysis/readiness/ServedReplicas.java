@@ -47,6 +47,7 @@ final class ServedReplicas {
   private final Map<String, List<Finding>> provenCopies;
 
   private final Set<String> unread = new HashSet<>();
+  private boolean hasNotedPreallocatedSpace;
 
   ServedReplicas(
       EvidenceView view,
@@ -103,6 +104,9 @@ final class ServedReplicas {
                 note.what() + " of " + Shown.partition(partition),
                 note.why(),
                 true));
+      } else if (note.has(NotExamined.Cause.PREALLOCATED_SPACE) && !hasNotedPreallocatedSpace) {
+        hasNotedPreallocatedSpace = true;
+        notes.add(new NotExamined(broker.name(), note.what(), note.why(), false));
       }
     }
   }

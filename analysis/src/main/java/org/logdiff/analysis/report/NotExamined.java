@@ -58,7 +58,9 @@ public record NotExamined(
     /** The partition has an open transaction and no leader. The subject of the note is its name. */
     MARKER_MAY_BE_SKIPPED,
     /** The broker whose start was simulated is running. */
-    BROKER_RUNS
+    BROKER_RUNS,
+    /** An index of an active segment was read only as far as its entries. */
+    PREALLOCATED_SPACE
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */
