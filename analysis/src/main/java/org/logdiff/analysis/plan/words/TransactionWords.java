@@ -114,7 +114,7 @@ record TransactionWords(Subject subject) {
                         each ->
                             each.assessment().facts().command().open().size()
                                 > each.offsets().size()),
-                "Other transactions are open there too. This one begins at offset "
+                "Other transactions are open there too. The committed records begin at offset "
                     + firstOffsets()
                     + ".");
     if (subject.has(Provision.COORDINATOR_WRITES_COMMIT)) {
