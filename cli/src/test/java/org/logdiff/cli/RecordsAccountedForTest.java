@@ -171,7 +171,7 @@ class RecordsAccountedForTest {
     assertFalse(report.contains("-delete directories"), report);
     says(
         export(0, Files.move(stray, logDir.resolve(name + "-delete")), "--as", "kcat"),
-        "Move the -delete directories");
+        "Save the -delete directories");
   }
 
   @Test

@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Broker;
 public record Nodes(Scope scope, List<Broker> brokers) {
   public static final Nodes ALL = new Nodes(Scope.ALL, List.of());
   public static final Nodes REPLICAS = new Nodes(Scope.REPLICAS, List.of());
+  public static final Nodes RUNNING = new Nodes(Scope.RUNNING, List.of());
   public static final Nodes STOPPED = new Nodes(Scope.STOPPED, List.of());
   public static final Nodes STOPPED_AND_NOT_KEPT = new Nodes(Scope.STOPPED_AND_NOT_KEPT, List.of());
 
@@ -24,7 +25,9 @@ public record Nodes(Scope scope, List<Broker> brokers) {
     /** The brokers that are not running at the time. */
     STOPPED,
     /** The same, without the brokers that the plan keeps stopped. */
-    STOPPED_AND_NOT_KEPT
+    STOPPED_AND_NOT_KEPT,
+    /** The brokers that are running at the time. */
+    RUNNING
   }
 
   public Nodes {

@@ -44,7 +44,7 @@ public sealed interface RescueStep {
     return changes() ? ActionType.Effect.CHANGES : ActionType.Effect.NONE;
   }
 
-  /** Moves the {@code -delete} directories of a topic to where no broker erases them. */
+  /** Saves the {@code -delete} directories of a topic where no broker erases them. */
   record SaveDeletedTopic(String topic) implements RescueStep {
     @Override
     public String id() {

@@ -111,6 +111,14 @@ class RescueSavesTest {
             });
   }
 
+  @Test
+  void theDirectoriesOfADeletedTopicAreMovedOnlyOnStoppedBrokers() {
+    RescuePlan plan = new RescuePlan(List.of(new RescueStep.SaveDeletedTopic("a")));
+    List<Advice.Instruction> instructions = PlanWords.of(plan.steps().get(0)).instructions();
+    assertEquals(List.of(Nodes.RUNNING), hostsOf(instructions, "'cp -a "));
+    assertEquals(List.of(Nodes.STOPPED), hostsOf(instructions, "'mv "));
+  }
+
   private static List<Nodes> hostsOf(List<Advice.Instruction> instructions, String option) {
     return instructions.stream()
         .filter(each -> commands(List.of(each)).contains(option))

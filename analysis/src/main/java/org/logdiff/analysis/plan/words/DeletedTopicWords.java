@@ -15,19 +15,29 @@ final class DeletedTopicWords {
 
   private DeletedTopicWords() {}
 
+  /**
+   * A running broker takes its log dir offline if a file that it is about to erase has gone ({@code
+   * LogManager.deleteLogs}, Kafka 3.9.1 and 4.4.0).
+   */
   static Advice save(String topic) {
-    return new AdviceBuilder("Move the -delete directories of " + topic + " out of the log dirs")
+    return new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
         .say(
-            "A broker erases them when it starts, or a minute after the deletion if it is running."
-                + " Run this in each log dir that still has some. logdiff export and logdiff salvage"
-                + " read them from their new place too.",
-            Command.of(
-                    "(cd " + BrokerFiles.LOG_DIR + " &&",
-                    "old=" + BrokerFiles.newFolder(topic) + " &&")
-                .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
-                .and(MOVE_FOUND + ")"))
-        .on(Nodes.REPLICAS)
-        .build();
+            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. If the copy would take too long, stop the broker instead.",
+            onDeleted(topic, "-exec sh -c 'cp -a \"$@\" \"$0\"' \"$old\" {} +"))
+        .on(Nodes.RUNNING)
+        .say(
+            "Only on a broker that is stopped, move them instead, because its start erases them. logdiff export and logdiff salvage read them from the new folders too.",
+            onDeleted(topic, MOVE_FOUND))
+        .on(Nodes.STOPPED)
+        .risk(
+            "Never move these directories while their broker runs. When the broker cannot find their files, it takes the whole log dir offline, and shuts down if it has no other.");
+  }
+
+  private static Command onDeleted(String topic, String findAction) {
+    return Command.of(
+            "(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + BrokerFiles.newFolder(topic) + " &&")
+        .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
+        .and(findAction + ")");
   }
 
   /**

@@ -143,7 +143,7 @@ record FileWords(Subject subject) {
       case SAVE_DISCARDED_DIRECTORIES ->
           new AdviceBuilder("If the deletion was not meant, save the directories on " + broker)
               .say(
-                  "Move the directories that the finding lists out of the log dir, because the start erases them. logdiff export reads their records from the new folder, and prints the steps that bring the topics back. If the deletion was meant, give the finding's fingerprint to --known instead.",
+                  "While the broker is stopped, move the directories that the finding lists out of the log dir, because the start erases them. If it is running, copy them instead: it takes the log dir offline when it cannot find their files. logdiff export reads their records from the new folder, and prints the steps that bring the topics back. If the deletion was meant, give the finding's fingerprint to --known instead.",
                   BrokerFiles.saveDeleted(subject.files()))
               .build();
       case RECREATE_TOPICS -> new RecreateWords(subject).advice();

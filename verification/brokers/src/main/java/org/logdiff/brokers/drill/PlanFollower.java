@@ -187,6 +187,7 @@ final class PlanFollower {
               .map(node -> broker(node.path("nodeId").asInt(-1)))
               .toList();
       case "all", "replicas" -> cluster.brokers;
+      case "running" -> cluster.brokers.stream().filter(Server::isRunning).toList();
       case "stopped" -> cluster.brokers.stream().filter(each -> !each.isRunning()).toList();
       case "stopped-and-not-kept" ->
           cluster.brokers.stream()
