@@ -59,7 +59,7 @@ final class RescueSaveWords {
                 .orElse(topics)
             : topics;
     advice.say(
-        "If cleanup.policy has compact, the cleaner removes the values that these records replace. Only in that case, pause the producers of these keys, and make a backup first. If it exits with status 2 because a broker is down, a copy of each partition's leader is enough.",
+        "If cleanup.policy has compact, the cleaner removes the values that these records replace. Only in that case, pause the producers of these keys, wait until their transactions have ended, and make a backup first. If it exits with status 2 because a broker is down, a copy of each partition's leader is enough.",
         collect(written, BrokerFiles.newFolder("fetched")));
     restore(written, advice);
     advice.toUndo(
@@ -76,7 +76,7 @@ final class RescueSaveWords {
    */
   private static void restore(List<String> written, AdviceBuilder advice) {
     advice.toUndo(
-        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. In both exports, repeat --key for more keys, or leave it out if no application has written since the backup. If a key is skipped as deleted, and a produced tombstone did that, run the last command again without undone.jsonl.",
+        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. In both exports, repeat --key for more keys, or leave it out if no application has written since the backup. Either export can end with status 3, because a backup does not show the number of partitions. If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl before you run the program. If a key is skipped as deleted, and a produced tombstone did that, run the last command again without undone.jsonl.",
         Command.of("now=" + BrokerFiles.newFolder("now"), "&&")
             .and(collect(written, "\"$now\"").parts()),
         keys("${now:?}", written).and("--out undone.jsonl"),

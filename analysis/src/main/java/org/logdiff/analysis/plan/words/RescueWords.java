@@ -141,8 +141,16 @@ public final class RescueWords {
    * The stop comes before the saves of its step, which would miss what a running broker appends.
    */
   static Advice.Instruction stop(Replacement replacement) {
+    boolean hasSameSize =
+        !replacement.replacesEmptyDirectory()
+            && !replacement.resetsLogStart()
+            && replacement.brokers().stream()
+                .allMatch(copy -> copy.logBytes() == replacement.logBytes());
     return new Advice.Instruction(
-        (replacement.awaitsOtherPartitions()
+        (hasSameSize
+                ? "The new log is as large as the old one. Go on only if logdiff check, logdiff start or the comparison finds an error in the old directory, because an intact replica needs no stop. "
+                : "")
+            + (replacement.awaitsOtherPartitions()
                 ? "Salvage the topic's other partitions first, so that one stop is enough for all. "
                 : "")
             + new StopWords(replacement.stop()).warning()

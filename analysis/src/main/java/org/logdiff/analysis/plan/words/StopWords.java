@@ -20,7 +20,7 @@ record StopWords(Stop stop) {
 
   /** The evidence is older than the stop, and may have only some of a broker's partitions. */
   private static final String LIVE_CHECK =
-      "run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Each listed partition with that broker in its ISR will refuse acks=all or be offline, so go on only if that is acceptable.";
+      "run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Each listed partition with that broker in its ISR will refuse acks=all or be offline, so go on only if that is acceptable. If a partition will be offline, first pause its transactional producers between two transactions, because Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
 
   /** Whole sentences that come before the stop. */
   String warning() {

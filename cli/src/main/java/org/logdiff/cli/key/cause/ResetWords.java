@@ -17,7 +17,7 @@ import org.logdiff.format.privacy.Shown;
 record ResetWords(GroupOffset offset) {
   /** The group may have committed since the evidence was read, and a reset overwrites that. */
   static final String SAVE_AND_RESET =
-      "stop its consumers, save the output of kafka-consumer-groups.sh --describe, and run that tool with --reset-offsets";
+      "stop its consumers, save the output of kafka-consumer-groups.sh --describe, and run that tool with --reset-offsets --execute";
 
   /** Empty if the commits show nothing of the kind, or the key has a graver cause. */
   Optional<Answer> answer(KeyAnswer facts) {
