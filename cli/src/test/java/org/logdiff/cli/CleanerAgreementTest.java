@@ -161,6 +161,8 @@ class CleanerAgreementTest {
         List.of(
             run("clean", broker(1), "-p", "foo-0"),
             riskOfAReplicaThatIsBehind(),
+            run("key", "gone", broker(1)),
+            run("key", "key-1", broker(1)),
             run("clean", broker(1), broker(2), "-p", "foo-0", "--key=gone"))) {
       says(
           said,
@@ -168,6 +170,29 @@ class CleanerAgreementTest {
               ? "it deletes the records below offset 2 at"
               : "It deletes nothing until the cleaner works");
     }
+  }
+
+  @Test
+  void usageKeepsNoValueForEverThatRetentionDeletes() throws IOException {
+    writeAReplicaThatIsBehind();
+    Files.write(file(3, "foo-0", 0, "log"), batch(2, 0, "gone", null), StandardOpenOption.APPEND);
+    settings.add("retention.ms=" + 20 * DAY_MS);
+    says(run("usage", broker(3), "--deep"), "can keep its deleted values for ever");
+
+    settings.set(0, "cleanup.policy=compact,delete");
+    String said = run("usage", broker(3), "--deep");
+    says(said, "retention deletes all records");
+    assertFalse(said.contains("for ever"), said);
+  }
+
+  @Test
+  void keyTakesAShorterReplicaWithALaterLeaderEpochForDiverged() throws IOException {
+    write(1, "foo-0", 0);
+    writeAReplicaThatIsBehind();
+    says(run("key", "key-5", broker(1), broker(3)), "Consumers get the value at offset 5");
+
+    Files.writeString(broker(3).resolve("foo-0/leader-epoch-checkpoint"), "0\n2\n0 0\n1 2\n");
+    says(run("key", "key-5", broker(1), broker(3)), "depends on the leader");
   }
 
   @Test
@@ -191,15 +216,19 @@ class CleanerAgreementTest {
     says(said, "consumers can go on at offset 5");
   }
 
-  /** Broker 3 has the value of "gone", and has not fetched its tombstone. */
   private String riskOfAReplicaThatIsBehind() throws IOException {
+    writeAReplicaThatIsBehind();
+    return run("risk", broker(1), broker(3));
+  }
+
+  /** Broker 3 has the value of "gone", and has not fetched its tombstone. */
+  private void writeAReplicaThatIsBehind() throws IOException {
     write(3, "foo-0", 0);
     for (int base : List.of(2, 4)) {
       for (String ending : List.of("log", "index", "timeindex")) {
         Files.delete(file(3, "foo-0", base, ending));
       }
     }
-    return run("risk", broker(1), broker(3));
   }
 
   /** Three segments of a running broker. The key "gone" has a value at 0 and a tombstone at 3. */

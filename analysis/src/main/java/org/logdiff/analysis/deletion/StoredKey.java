@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -51,7 +52,7 @@ public record StoredKey(
     long latestOffset = reference.latest() == null ? -1 : reference.latest().offset();
     Map<String, KeyTrace> traces = new LinkedHashMap<>();
     scans.stream()
-        .filter(scan -> scan.replica.logEndOffset() > latestOffset)
+        .filter(scan -> !isOnlyBehind(scan.replica, longest.replica, latestOffset))
         .forEach(
             scan ->
                 traces.put(scan.replica.name(), scan.trace(key.bytes()).orElse(new KeyTrace(key))));
@@ -100,6 +101,13 @@ public record StoredKey(
                 write ->
                     HeldBack.of(
                         write, scans.stream().map(scan -> scan.replica).toList(), shortIsr)));
+  }
+
+  /** A replica with a later leader epoch never fetches the record: the longer log has diverged. */
+  private static boolean isOnlyBehind(Replica replica, Replica longest, long offset) {
+    return replica.logEndOffset() <= offset
+        && replica.leaderEpochs().latest().orElse(-1)
+            <= longest.leaderEpochs().latest().orElse(Integer.MAX_VALUE);
   }
 
   private static Write ifAborted(Write write) {

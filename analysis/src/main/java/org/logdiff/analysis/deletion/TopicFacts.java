@@ -35,6 +35,7 @@ public record TopicFacts(
    * @param obstacles by a tombstone's offset and by replica, what keeps the cleaner from it. A
    *     replica has no entry if its files do not show that, and an empty one if a pass is due. By
    *     the offset of a served value, the retention that deletes it now.
+   * @param laterRetention by replica, the next deletion of a compacted log if none is due yet
    */
   public record Searched(
       TopicPartition partition,
@@ -44,7 +45,8 @@ public record TopicFacts(
       long lastGap,
       long lastExpiredGap,
       Optional<KeyForm> newestWithSchema,
-      Map<Long, Map<String, Optional<Obstacle>>> obstacles) {}
+      Map<Long, Map<String, Optional<Obstacle>>> obstacles,
+      Map<String, Obstacle> laterRetention) {}
 
   /** How many of the topic's partitions were not searched. */
   public int unsearched() {

@@ -102,6 +102,7 @@ final class TopicSearch {
     has(partition);
     Map<ReplicaSource, ReplicaScan> scans = new LinkedHashMap<>();
     Map<Long, Map<String, Optional<Obstacle>>> obstacles = new HashMap<>();
+    Map<String, Obstacle> laterRetention = new LinkedHashMap<>();
     for (ReplicaSource source : sources) {
       try (Replica replica = open(source).orElse(null)) {
         if (replica != null) {
@@ -120,7 +121,7 @@ final class TopicSearch {
           scan.finish();
           scans.put(source, scan);
           identify(source);
-          explain(scan, isReadable, others(source, sources), obstacles);
+          explain(scan, isReadable, others(source, sources), obstacles, laterRetention);
         }
       } catch (IOException e) {
         unread(source, Unreadable.why(e));
@@ -153,7 +154,8 @@ final class TopicSearch {
                 .filter(scan -> scan.newestWithSchema != null)
                 .max(Comparator.comparingLong(scan -> scan.replica.logEndOffset()))
                 .map(scan -> scan.newestWithSchema),
-            obstacles));
+            obstacles,
+            laterRetention));
   }
 
   TopicFacts facts() {
@@ -252,7 +254,8 @@ final class TopicSearch {
       ReplicaScan scan,
       boolean isReadable,
       List<OtherReplica> others,
-      Map<Long, Map<String, Optional<Obstacle>>> obstacles)
+      Map<Long, Map<String, Optional<Obstacle>>> obstacles,
+      Map<String, Obstacle> laterRetention)
       throws IOException {
     Replica replica = scan.replica;
     ReplicaConfig config = configuration.last(replica.nodeId());
@@ -269,6 +272,9 @@ final class TopicSearch {
             replica, LogStateReader.read(replica, CleanerConfig.of(config), nowMs), config, nowMs);
     if (!isReadable) {
       cleaner.locateDamage();
+    }
+    if (cleaner.expiredBelow().isEmpty()) {
+      cleaner.retention().ifPresent(later -> laterRetention.put(replica.name(), later));
     }
     for (KeyTrace trace : traces) {
       Optional<Obstacle> found = Optional.empty();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -173,6 +174,29 @@ public final class UsageWords {
     return name + ", " + Math.round(100 * weight.share()) + " %";
   }
 
+  /** What happens to the bytes whose compaction needs further writes, if none come. */
+  private String ifIdle() {
+    List<OptionalLong> emptyMs =
+        report.directories().stream()
+            .filter(
+                directory ->
+                    directory.obstacles().stream()
+                        .map(Obstacle::kind)
+                        .anyMatch(
+                            kind ->
+                                kind == Obstacle.Kind.ACTIVE_SEGMENT
+                                    || kind == Obstacle.Kind.DIRTY_RATIO))
+            .map(directory -> directory.expiry().map(Expiry::emptyMs).orElse(OptionalLong.empty()))
+            .toList();
+    if (emptyMs.isEmpty()) {
+      return "";
+    }
+    return emptyMs.contains(OptionalLong.empty())
+        ? ", provided that producers keep writing. An idle partition rolls no segment, and can keep its deleted values for ever"
+        : ". If nothing more is written, retention deletes all records of the partitions that wait for compaction by "
+            + UtcTime.of(emptyMs.stream().mapToLong(OptionalLong::getAsLong).max().orElseThrow());
+  }
+
   /** Why the plan has no step; empty if it has one. */
   public Optional<String> whyNoStep() {
     if (!report.plan().steps().isEmpty() || report.topics().isEmpty()) {
@@ -189,14 +213,7 @@ public final class UsageWords {
               + Figures.bytes(report.sum(DirectoryUsage::excessBytes))
               + " without help"
               + (due > 0 ? ", " + Figures.bytes(due) + " of that at its next retention check" : "")
-              + (report.reasons().stream()
-                      .map(reason -> reason.obstacle().kind())
-                      .anyMatch(
-                          kind ->
-                              kind == Obstacle.Kind.ACTIVE_SEGMENT
-                                  || kind == Obstacle.Kind.DIRTY_RATIO)
-                  ? ", provided that producers keep writing. An idle partition rolls no segment, and can keep its deleted values for ever"
-                  : "");
+              + ifIdle();
     } else if (report.topics().stream().allMatch(Topic::isExcessKnown)) {
       why = "the topics' settings keep all of these records";
     } else {

@@ -92,6 +92,9 @@ public final class AnswerWords {
                     "Consumers get the record at offset %d only once the high watermark has passed it. The last known high watermark is %d, and not all replicas have the record."
                         .formatted(held.write().offset(), held.highWatermark())));
     subject.value().ifPresent(this::retentionOf);
+    if (subject.value().isPresent() || subject.hasDeletedOwnValue()) {
+      laterRetention();
+    }
     otherValues();
     ReaderWords.limits(List.of(topic), answer);
     if (InternalTopic.of(topic.name()).isPresent()
@@ -118,6 +121,19 @@ public final class AnswerWords {
                             .add(broker)));
     brokers.forEach(
         (why, names) -> answer.detail("The value has expired on " + Words.and(names) + ". " + why));
+  }
+
+  private void laterRetention() {
+    Map<String, List<String>> brokers = new LinkedHashMap<>();
+    topic
+        .partition(subject.partition())
+        .laterRetention()
+        .forEach(
+            (broker, later) ->
+                brokers
+                    .computeIfAbsent(later.why() + " " + later.outlook(), any -> new ArrayList<>())
+                    .add(broker));
+    brokers.forEach((why, names) -> answer.detail("On " + Words.and(names) + ": " + why));
   }
 
   private String differ() {
