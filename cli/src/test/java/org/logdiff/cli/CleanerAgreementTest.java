@@ -176,7 +176,7 @@ class CleanerAgreementTest {
   void usageKeepsNoValueForEverThatRetentionDeletes() throws IOException {
     writeAReplicaThatIsBehind();
     Files.write(file(3, "foo-0", 0, "log"), batch(2, 0, "gone", null), StandardOpenOption.APPEND);
-    settings.add("retention.ms=" + 20 * DAY_MS);
+    settings.addAll(List.of("retention.ms=" + 20 * DAY_MS, "segment.ms=" + 30 * DAY_MS));
     says(run("usage", broker(3), "--deep"), "can keep its deleted values for ever");
 
     settings.set(0, "cleanup.policy=compact,delete");
