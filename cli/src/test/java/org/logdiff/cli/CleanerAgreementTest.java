@@ -189,7 +189,9 @@ class CleanerAgreementTest {
   void keyTakesAShorterReplicaWithALaterLeaderEpochForDiverged() throws IOException {
     write(1, "foo-0", 0);
     writeAReplicaThatIsBehind();
-    says(run("key", "key-5", broker(1), broker(3)), "Consumers get the value at offset 5");
+    String said = run("key", "key-5", broker(1), broker(3));
+    says(said, "Consumers get the value at offset 5");
+    says(said, "is beyond the log end of broker 3");
 
     Files.writeString(broker(3).resolve("foo-0/leader-epoch-checkpoint"), "0\n2\n0 0\n1 2\n");
     says(run("key", "key-5", broker(1), broker(3)), "depends on the leader");

@@ -98,6 +98,15 @@ class ProduceProgramTest {
   }
 
   @Test
+  void theValueWithTheHighestOffsetIsRestoredFromJoinedFiles() throws Exception {
+    serve("50 a wrong");
+
+    assertEquals(
+        List.of("a=newer"),
+        produce(file("42 a newer", "39 a older"), file("50 a wrong"), COMPACTED));
+  }
+
+  @Test
   void bytesAndHeadersAreExact() throws Exception {
     Path file =
         edited(

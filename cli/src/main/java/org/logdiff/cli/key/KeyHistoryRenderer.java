@@ -13,6 +13,7 @@ import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
@@ -157,12 +158,19 @@ public final class KeyHistoryRenderer {
       page.paragraph(2, "* As this replica serves it. It lacks the marker with the true outcome.");
     }
     if (replicas.size() > 1) {
-      page.paragraph(
-          2,
-          history.endsAlike()
-              ? "The replicas agree on the key's latest committed state."
-              : "The replicas differ on the key's latest committed state.");
+      page.paragraph(2, agreement(history));
     }
+  }
+
+  /** A follower that lags, or that was copied earlier, does not contradict the longer logs. */
+  private static String agreement(KeyHistory history) {
+    if (history.endsAlike()) {
+      return "The replicas agree on the key's latest committed state.";
+    }
+    List<String> shorter = history.onlyShorter();
+    return shorter.isEmpty()
+        ? "The replicas differ on the key's latest committed state."
+        : "The key's latest record is beyond the log end of " + Words.and(shorter) + ".";
   }
 
   private String value(KeyHistory history, Version version) {

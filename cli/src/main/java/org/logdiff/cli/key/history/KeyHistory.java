@@ -1,7 +1,9 @@
 package org.logdiff.cli.key.history;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.Bytes;
@@ -81,6 +83,26 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
 
   /** Whether the key ends with one value everywhere. A tombstone is as good as no record. */
   public boolean endsAlike() {
+    return endAlike(replicas);
+  }
+
+  /** The replicas that end before the key's latest record, if all other replicas agree on it. */
+  public List<String> onlyShorter() {
+    long latestOffset =
+        replicas.stream()
+            .flatMap(replica -> replica.latest().stream())
+            .mapToLong(Version::offset)
+            .max()
+            .orElse(-1);
+    Map<Boolean, List<OnReplica>> byReach =
+        replicas.stream()
+            .collect(Collectors.partitioningBy(each -> each.extent().endOffset() > latestOffset));
+    return endAlike(byReach.get(true))
+        ? byReach.get(false).stream().map(OnReplica::name).toList()
+        : List.of();
+  }
+
+  private static boolean endAlike(List<OnReplica> replicas) {
     return replicas.stream()
             .map(replica -> replica.latest().flatMap(Version::value))
             .distinct()
