@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
-      "logdiff collect DIR [--partition T-P]... [--topic GLOB]... [--to FILE]",
+      "logdiff collect DIR [--partition T-P]... [--topic GLOB]... [--out FILE]",
       "                       [--redact FILE] [--no-siblings] [--sha256]",
       "                       [--config K=V]... [--threads N] [--io-nice RATE]"
     },

@@ -205,6 +205,6 @@ final class BlankTable {
             + (value.timestampMs() < 0
                 ? ""
                 : " with the timestamp " + Phrases.time(value.timestampMs()))
-            + (value.isOutdated().orElse(false) ? " (it is outdated or was aborted)" : ""));
+            + (value.isOutdated().orElse(false) ? " (this value is outdated or was aborted, but the key may exist)" : ""));
   }
 }

@@ -577,6 +577,6 @@ class GateTest {
   void theTableOfLogDirsAloneIsThatOfTheScript() throws IOException {
     save();
     assertEquals(
-        topic.blankTable(), topic.tableOfLogDirs().replace(" (it is outdated or was aborted)", ""));
+        topic.blankTable(), topic.tableOfLogDirs().replace(" (this value is outdated or was aborted, but the key may exist)", ""));
   }
 }
