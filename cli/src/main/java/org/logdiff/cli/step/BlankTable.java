@@ -205,6 +205,8 @@ final class BlankTable {
             + (value.timestampMs() < 0
                 ? ""
                 : " with the timestamp " + Phrases.time(value.timestampMs()))
-            + (value.isOutdated().orElse(false) ? " (this value is outdated or was aborted, but the key may exist)" : ""));
+            + (value.isOutdated().orElse(false)
+                ? " (this value is outdated or was aborted, but the key may exist)"
+                : ""));
   }
 }

@@ -577,6 +577,9 @@ class GateTest {
   void theTableOfLogDirsAloneIsThatOfTheScript() throws IOException {
     save();
     assertEquals(
-        topic.blankTable(), topic.tableOfLogDirs().replace(" (this value is outdated or was aborted, but the key may exist)", ""));
+        topic.blankTable(),
+        topic
+            .tableOfLogDirs()
+            .replace(" (this value is outdated or was aborted, but the key may exist)", ""));
   }
 }
