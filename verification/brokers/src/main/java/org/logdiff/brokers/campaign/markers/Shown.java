@@ -1,6 +1,7 @@
 package org.logdiff.brokers.campaign.markers;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * What the given files show of one partition.
  *
  * @param offsets of the records and markers that the segments still have, also below the log start
+ *     offset unless the evidence is fetched
  * @param hasCoordinators whether all coordinators' logs were given, with every entry
  * @param truncated the records of the copy that a later leader did not have
  */
@@ -27,6 +29,9 @@ record Shown(
     for (RecordBatch batch : TrueLogs.batches(copy.in(history), partition)) {
       batch.forEach(record -> offsets.set((int) record.offset()));
     }
+    if (evidence == Evidence.RUNNING_CLUSTER) {
+      offsets.clear(0, logStartOffset(copy.in(history), partition));
+    }
     return new Shown(
         offsets,
         copy.isAtRest(),
@@ -34,6 +39,16 @@ record Shown(
             && !(copy == Copy.CLEANED && told.variety().compactsCoordinators()),
         evidence == Evidence.WITH_TEXT_LOGS,
         copy.isAtRest() ? List.of() : TrueLogs.truncated(history, told, copy, partition));
+  }
+
+  private static int logStartOffset(Path copy, String partition) throws IOException {
+    String entry = partition.replaceFirst("-(\\d+)$", " $1 ");
+    Path checkpoint = Questions.logDir(copy, Variety.VICTIM).resolve("log-start-offset-checkpoint");
+    return Files.readAllLines(checkpoint).stream()
+        .filter(line -> line.startsWith(entry))
+        .mapToInt(line -> Integer.parseInt(line.substring(entry.length())))
+        .findFirst()
+        .orElse(0);
   }
 
   /** Whether logdiff must report this wrong record. */
