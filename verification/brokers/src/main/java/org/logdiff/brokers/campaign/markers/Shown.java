@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.logdiff.brokers.campaign.Questions;
 
 /**
  * What the given files show of one partition.
