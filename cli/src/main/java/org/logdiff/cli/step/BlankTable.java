@@ -206,7 +206,7 @@ final class BlankTable {
                 ? ""
                 : " with the timestamp " + Phrases.time(value.timestampMs()))
             + (value.isOutdated().orElse(false)
-                ? " (this value is outdated or was aborted, but the key may exist)"
+                ? " (the key may exist but this value is outdated or was aborted)"
                 : ""));
   }
 }

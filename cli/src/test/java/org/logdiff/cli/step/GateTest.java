@@ -580,6 +580,6 @@ class GateTest {
         topic.blankTable(),
         topic
             .tableOfLogDirs()
-            .replace(" (this value is outdated or was aborted, but the key may exist)", ""));
+            .replace(" (the key may exist but this value is outdated or was aborted)", ""));
   }
 }
