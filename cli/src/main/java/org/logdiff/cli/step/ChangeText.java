@@ -202,7 +202,7 @@ final class ChangeText {
       case BELOW_LOG_START ->
           "the write brings back a value that retention or DeleteRecords has removed";
       case AGAINST_PROOF -> "the answer contradicts what the comparison has proven";
-      case AGAINST_PROPOSAL -> "the answer contradicts the most likely cause";
+      case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
       case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier answer or change";
       case PARTITIONS_ADDED ->
           "a newer record may be in another partition, because partitions seem to have been added";

@@ -74,7 +74,7 @@ class GateTest {
     assertTrue(topic.needsApproval());
     assertSays(
         topic.answer(0, filled(blank, key -> LIVE.contains(key) || key.equals("one"))),
-        "contradicts the most likely cause");
+        "contradicts the likelier history");
     topic.step(0, "decide", "--approve=0123456789ab");
     assertTrue(topic.needsApproval());
     topic.answer(0, blank);

@@ -80,7 +80,7 @@ ask_about_application() {
   local answer=yes
   remark
   [ ! -s "$work/second-cause" ] ||
-    say "The answers about other topics contradict the most likely cause. There may be a second cause here too."
+    say "The answers about other topics contradict the likelier history. There may be a second cause here too."
   if "$acts"; then ask $'Should the application keep what these replicas have?\nType yes to go on:'; fi
   if [ "$answer" != yes ]; then
     hold "$work/rows" 'nobody has accepted what the replicas have.'

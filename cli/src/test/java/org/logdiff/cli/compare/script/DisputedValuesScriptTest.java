@@ -348,7 +348,7 @@ class DisputedValuesScriptTest {
     Path table = files(".*\\.csv").get(0);
     String blank = Files.readString(table);
     Files.writeString(table, blank.replaceFirst(",,(.*second)", ",keep 2,$1"));
-    execute(table + "\n").ends(1, "contradicts the most likely cause", "2 keys are undecided");
+    execute(table + "\n").ends(1, "contradicts the likelier history", "2 keys are undecided");
 
     Files.writeString(table, Files.readString(table).replace(",,delete", ",accept,delete"));
     tools
