@@ -26,6 +26,7 @@ enum Mishaps {
   TOPIC_DELETED(() -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS)),
   TOPIC_DELETED_WHILE_UP(
       () -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS), Need.RUNNING, Need.ALONE),
+  DELETION_TIMER_RUNS(DeletionTimerRuns::new, Need.RUNNING, Need.ALONE),
   REPLICATED_TOPIC_DELETED(() -> new TopicDeleted(INVOICES), Need.PEER, Need.INVOICES),
   RESTORE_FROM_BACKUP(RestoreFromBackup::new, Need.RUNNING, Need.ALONE),
   DELETED_DURING_BACKUP(() -> new DeletedDuringBackup(false), Need.RUNNING, Need.ALONE),

@@ -84,6 +84,11 @@ final class Operator {
     }
   }
 
+  /** The same entry, by the way that needs no downtime. */
+  void topicWasDeletedAndNoBrokerMayStop(String topic) throws Exception {
+    export(topic, allLogDirs());
+  }
+
   /** "Add the folders that you moved the directories to", as another plan may have had done. */
   private String foldersWithMoved(String topic) throws IOException {
     Path backup = Files.createDirectories(cluster.directory.resolve("backup"));
