@@ -117,6 +117,43 @@ class RescueSavesTest {
     List<Advice.Instruction> instructions = PlanWords.of(plan.steps().get(0)).instructions();
     assertEquals(List.of(Nodes.RUNNING), hostsOf(instructions, "'cp -a "));
     assertEquals(List.of(Nodes.STOPPED), hostsOf(instructions, "'mv "));
+    assertTrue(instructions.get(0).text().matches(".*stop the broker instead.*KAFKA-20734.*"));
+  }
+
+  @Test
+  void theStopIsQuestionedOnlyIfTheSalvagedLogHasTheSizeOfEveryOldOne() {
+    assertTrue(stopFor(500, 500, 500).contains("an intact replica needs no stop"));
+    for (String stop : List.of(stopFor(500, 500, 600), stopFor(500, 400), stopFor(500, 0))) {
+      assertFalse(stop.contains("needs no stop"), stop);
+      assertTrue(stop.contains("KAFKA-20734"), stop);
+    }
+  }
+
+  /** The instruction that stops the brokers of a partition that is salvaged. */
+  private static String stopFor(long salvagedBytes, long... oldBytes) {
+    Replacement replacement =
+        new Replacement(
+            new TopicPartition("foo", 0),
+            Path.of("salvaged"),
+            salvagedBytes,
+            new Origin(Replacement.Topic.SAME, false, false, false, List.of(), Map.of(), false),
+            false,
+            IntStream.range(0, oldBytes.length)
+                .mapToObj(i -> new Replacement.Copy(new Broker("k" + i, i), oldBytes[i]))
+                .toList(),
+            Optional.empty(),
+            List.of(),
+            false,
+            false,
+            Optional.empty(),
+            List.of(),
+            ClusterIsrs.UNKNOWN);
+    return PlanWords.of(RescuePlanner.ofSalvage(replacement, false)).stream()
+        .flatMap(advice -> advice.instructions().stream())
+        .map(Advice.Instruction::text)
+        .filter(text -> text.endsWith("Then stop each of these brokers."))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<Nodes> hostsOf(List<Advice.Instruction> instructions, String option) {

@@ -22,7 +22,7 @@ final class DeletedTopicWords {
   static Advice save(String topic) {
     return new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
         .say(
-            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. If the copy would take too long, stop the broker instead.",
+            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. If the copy would take too long, stop the broker instead. One stopped replica from the ISR of each partition is enough. A stop can take other topics offline, and Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).",
             onDeleted(topic, "-exec sh -c 'cp -a \"$@\" \"$0\"' \"$old\" {} +"))
         .on(Nodes.RUNNING)
         .say(
