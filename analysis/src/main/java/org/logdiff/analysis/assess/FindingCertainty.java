@@ -20,6 +20,7 @@ public enum FindingCertainty {
     }
     return ReplicaStates.isOnlyProbable(finding)
             || finding.mayBeOfIncompleteCopy()
+            || finding.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT)
             || finding.detail().has(Detail.Fact.RECORD_IS_ALTERED)
             || (finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
                 && KindTable.lacksBeginning(finding))

@@ -103,7 +103,9 @@ final class PartitionCheckup {
       Replica replica = target.part(whole);
       CheckContext context =
           CheckContext.of(replica, source.partition().toString(), topicId, damaged.paths());
-      ReplicaFindings findings = new ReplicaFindings(context);
+      ReplacedSegments replaced =
+          ReplacedSegments.of(whole, configuration.last(context.nodeId()).isCompacted());
+      ReplicaFindings findings = new ReplicaFindings(context, replaced);
       damaged.drafts(context).forEach(findings::add);
       UnreadSpans unread = new UnreadSpans(replica.name());
       Damages bytes = new Damages(findings);
@@ -117,6 +119,7 @@ final class PartitionCheckup {
       notes.addAll(unread.notes());
       findings.unreadIndexTail().ifPresent(notes::add);
       Copying.noteOn(whole).ifPresent(notes::add);
+      notes.addAll(replaced.notesOn(replica));
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
       }

@@ -17,13 +17,15 @@ final class ReplicaFindings {
   static final int LISTED_OF_A_KIND = 100;
 
   private final CheckContext context;
+  private final ReplacedSegments replaced;
   private final List<Finding> listed = new ArrayList<>();
   private final Map<FindingKind, Integer> counts = new EnumMap<>(FindingKind.class);
   private long notListed;
   private boolean hasUnreadIndexTail;
 
-  ReplicaFindings(CheckContext context) {
+  ReplicaFindings(CheckContext context, ReplacedSegments replaced) {
     this.context = context;
+    this.replaced = replaced;
   }
 
   CheckContext context() {
@@ -39,6 +41,10 @@ final class ReplicaFindings {
   }
 
   void add(Finding finding) {
+    replaced.revised(finding).ifPresent(this::count);
+  }
+
+  private void count(Finding finding) {
     if (counts.merge(finding.kind(), 1, Integer::sum) <= LISTED_OF_A_KIND) {
       listed.add(finding);
     } else {

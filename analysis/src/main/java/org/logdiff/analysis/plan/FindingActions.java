@@ -150,6 +150,9 @@ final class FindingActions {
         actions.add(KEEP_STOPPED, replica, List.of(finding));
       }
       firstCheck(finding).ifPresent(check -> actions.add(check, null, List.of(finding)));
+      if (finding.detail().has(Fact.MAY_BE_OF_REPLACED_SEGMENT)) {
+        add(COPY_AGAIN, replica, finding);
+      }
       for (ActionType type : typesOf(finding)) {
         add(type, replica, finding);
       }

@@ -67,6 +67,7 @@ public enum Provision {
 
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
   REBUILD_IF_COPY_IS_WHOLE(COPY_AGAIN),
+  SEGMENT_MAY_BE_REPLACED(COPY_AGAIN),
   START_IS_UNSAFE(KEEP_STOPPED, START_BROKER),
   START_TRUNCATES(KEEP_STOPPED, START_BROKER),
   START_MAKES_LOSS_FINAL(KEEP_STOPPED),
@@ -280,6 +281,8 @@ public enum Provision {
           target ->
               target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
+      case SEGMENT_MAY_BE_REPLACED ->
+          finding(each -> each.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT));
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
       case START_TRUNCATES ->
           target ->

@@ -77,6 +77,19 @@ public enum Copying {
                 - BrokerCopy.ONE_COPYING_MS;
   }
 
+  /**
+   * Whether a segment's log and its indexes can be of different passes of the log cleaner, which
+   * replaces all files of a closed segment ({@code UnifiedLog.replaceSegments}, Kafka 4.4.0).
+   *
+   * @param isCompacted by the settings, as far as they are known
+   */
+  public static boolean mayExplainIndexes(Replica replica, Segment segment, boolean isCompacted) {
+    return replica.copy().mayHaveRun()
+        && !replica.copy().wasSeenRunning()
+        && (isCompacted || replica.cleanedTo().isPresent())
+        && segment.extent().nextBaseOffset() != Long.MAX_VALUE;
+  }
+
   /** For a difference that any running broker can cause. */
   public static Copying of(BrokerCopy copy) {
     return copy.wasRunning() ? EXPLAINS : copy.mayHaveRun() ? MAY_EXPLAIN : RULED_OUT;

@@ -73,7 +73,8 @@ public final class CheckedReplica {
               logDirPath.getFileName().toString(), logDir, logDirPath.resolve(partition), name);
       try (Replica replica = ReplicaOpener.open(source, notes, failures).orElseThrow()) {
         ReplicaFindings findings =
-            new ReplicaFindings(CheckContext.of(replica, partition, null, Set.of()));
+            new ReplicaFindings(
+                CheckContext.of(replica, partition, null, Set.of()), ReplacedSegments.NONE);
         new ReplicaWalk(replica, checks.apply(findings, name), true, SpareThreads.none())
             .tell(bytes -> {});
         return findings.listed();

@@ -13,6 +13,7 @@ import static org.logdiff.analysis.plan.Provision.ELECT_ONLY_REPLICA;
 import static org.logdiff.analysis.plan.Provision.FETCH_FROM_CLUSTER;
 import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
 import static org.logdiff.analysis.plan.Provision.REBUILD_IF_COPY_IS_WHOLE;
+import static org.logdiff.analysis.plan.Provision.SEGMENT_MAY_BE_REPLACED;
 import static org.logdiff.analysis.plan.Provision.START_IS_UNSAFE;
 import static org.logdiff.analysis.plan.Provision.START_LETS_WRONG_REPLICA_LEAD;
 import static org.logdiff.analysis.plan.Provision.START_MAKES_LOSS_FINAL;
@@ -311,6 +312,9 @@ record ClusterWords(Subject subject) {
                 + " with the broker's own"
                 + (files.isEmpty() ? "" : " (" + Words.some(files, 3) + ")")
                 + ". Copy again what differs, if possible while the broker is stopped, and run logdiff again. Do nothing to the broker before.")
+        .sayIf(
+            subject.has(SEGMENT_MAY_BE_REPLACED),
+            "On a running broker, the log cleaner can replace a segment between the copies of its log and its indexes. Go on only if logdiff check finds the fault again in a new copy, or in the broker's own log dir.")
         .sayIf(
             subject.has(REBUILD_IF_COPY_IS_WHOLE),
             "If the broker's own files are the same, its replica is damaged. Compare the other replicas without it. If they agree, rebuild it as logdiff explain unexplained-loss shows.")
