@@ -35,7 +35,7 @@ public final class RescuePlanner {
     topics.forEach(
         (topic, origin) -> {
           if (origin.needsSaving()) {
-            steps.add(new RescueStep.SaveDeletedTopic(topic));
+            steps.add(new RescueStep.SaveDeletedTopic(topic, origin.assignment()));
           }
         });
     List<ExportedFile> withRecords = all.stream().filter(file -> file.records() > 0).toList();
@@ -98,7 +98,7 @@ public final class RescuePlanner {
       steps.add(step(SalvageAction.CHECK_OTHER_COPIES, replacement));
     }
     if (replacement.origin().needsSaving()) {
-      steps.add(new RescueStep.SaveDeletedTopic(topic));
+      steps.add(new RescueStep.SaveDeletedTopic(topic, replacement.origin().assignment()));
     }
     boolean turnsRetentionOff = !replacement.createsTopic() && replacement.turnsRetentionOff();
     if (replacement.createsTopic()) {

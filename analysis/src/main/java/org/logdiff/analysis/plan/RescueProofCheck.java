@@ -81,7 +81,12 @@ final class RescueProofCheck {
 
   private Source ofOldTopic(String topic, Origin origin) {
     return origin.needsSaving()
-        ? checkedBy(earlier.contains(new RescueStep.SaveDeletedTopic(topic)))
+        ? checkedBy(
+            earlier.stream()
+                .anyMatch(
+                    step ->
+                        step instanceof RescueStep.SaveDeletedTopic save
+                            && save.topic().equals(topic)))
         : Source.EVIDENCE;
   }
 

@@ -44,8 +44,12 @@ public sealed interface RescueStep {
     return changes() ? ActionType.Effect.CHANGES : ActionType.Effect.NONE;
   }
 
-  /** Saves the {@code -delete} directories of a topic where no broker erases them. */
-  record SaveDeletedTopic(String topic) implements RescueStep {
+  /**
+   * Saves the {@code -delete} directories of a topic where no broker erases them.
+   *
+   * @param assignment the replicas that the topic had, by partition; empty if they are unknown
+   */
+  record SaveDeletedTopic(String topic, List<List<Integer>> assignment) implements RescueStep {
     @Override
     public String id() {
       return "save-deleted-topic";

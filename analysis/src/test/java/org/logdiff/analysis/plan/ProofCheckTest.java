@@ -32,7 +32,7 @@ import org.logdiff.format.TopicPartition;
 class ProofCheckTest {
   private static final Origin DELETED =
       new Origin(Replacement.Topic.DELETED, true, true, false, List.of(), Map.of(), false);
-  private static final RescueStep SAVE = new RescueStep.SaveDeletedTopic("foo");
+  private static final RescueStep SAVE = new RescueStep.SaveDeletedTopic("foo", List.of());
 
   @Test
   void onlyAnAbandonedTransactionThatCannotBeCommittedIsAborted() {

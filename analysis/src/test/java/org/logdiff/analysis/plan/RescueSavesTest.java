@@ -113,11 +113,30 @@ class RescueSavesTest {
 
   @Test
   void theDirectoriesOfADeletedTopicAreMovedOnlyOnStoppedBrokers() {
-    RescuePlan plan = new RescuePlan(List.of(new RescueStep.SaveDeletedTopic("a")));
-    List<Advice.Instruction> instructions = PlanWords.of(plan.steps().get(0)).instructions();
+    List<Advice.Instruction> instructions = saveOfDeletedTopic(List.of());
     assertEquals(List.of(Nodes.RUNNING), hostsOf(instructions, "'cp -a "));
     assertEquals(List.of(Nodes.STOPPED), hostsOf(instructions, "'mv "));
-    assertTrue(instructions.get(0).text().matches(".*stop the broker instead.*KAFKA-20734.*"));
+  }
+
+  @Test
+  void theStopForADeletedTopicNamesTheBrokersThatHadAllItsPartitions() {
+    Map.<List<List<Integer>>, String>of(
+            List.of(),
+            "stop as few brokers as possible",
+            List.of(List.of(1, 2), List.of(2, 3), List.of(3, 1)),
+            "stop several brokers",
+            List.of(List.of(4, 2, 1), List.of(2, 3, 4)),
+            "were on brokers 2 and 4.")
+        .forEach(
+            (assignment, words) -> {
+              String stop = saveOfDeletedTopic(assignment).get(1).text();
+              assertTrue(stop.contains(words) && stop.contains("KAFKA-20734"), stop);
+            });
+  }
+
+  private static List<Advice.Instruction> saveOfDeletedTopic(List<List<Integer>> assignment) {
+    RescuePlan plan = new RescuePlan(List.of(new RescueStep.SaveDeletedTopic("a", assignment)));
+    return PlanWords.of(plan.steps().get(0)).instructions();
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Origin;
 
@@ -19,18 +20,45 @@ final class DeletedTopicWords {
    * A running broker takes its log dir offline if a file that it is about to erase has gone ({@code
    * LogManager.deleteLogs}, Kafka 3.9.1 and 4.4.0).
    */
-  static Advice save(String topic) {
+  static Advice save(String topic, List<List<Integer>> assignment) {
     return new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
         .say(
-            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. If the copy would take too long, stop the broker instead. One stopped replica from the ISR of each partition is enough. A stop can take other topics offline, and Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).",
+            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some.",
             onDeleted(topic, "-exec sh -c 'cp -a \"$@\" \"$0\"' \"$old\" {} +"))
         .on(Nodes.RUNNING)
+        .say(stopInstead(assignment))
         .say(
             "Only on a broker that is stopped, move them instead, because its start erases them. logdiff export and logdiff salvage read them from the new folders too.",
             onDeleted(topic, MOVE_FOUND))
         .on(Nodes.STOPPED)
         .risk(
             "Never move these directories while their broker runs. When the broker cannot find their files, it takes the whole log dir offline, and shuts down if it has no other.");
+  }
+
+  /** Kafka no longer describes the topic, so the operator cannot look its replicas up. */
+  private static String stopInstead(List<List<Integer>> assignment) {
+    List<Integer> withAll =
+        assignment.stream()
+            .flatMap(List::stream)
+            .distinct()
+            .filter(node -> assignment.stream().allMatch(replicas -> replicas.contains(node)))
+            .sorted()
+            .toList();
+    String brokers;
+    if (assignment.isEmpty()) {
+      brokers =
+          "as few brokers as possible, so that each partition keeps one replica that was in the ISR";
+    } else if (withAll.isEmpty()) {
+      brokers =
+          "several brokers, because none had all partitions. Each partition must keep one replica that was in the ISR";
+    } else {
+      brokers =
+          "one broker that was in the ISR of all partitions. All of them were on "
+              + ShortIsr.brokers(withAll);
+    }
+    return "Only if that copy would take too long, stop "
+        + brokers
+        + ". A stop can take other topics offline, and cost the KRaft controllers their majority. Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
   }
 
   private static Command onDeleted(String topic, String findAction) {

@@ -62,7 +62,7 @@ public final class PlanWords {
 
   private static Advice withoutSaves(RescueStep step) {
     if (step instanceof RescueStep.SaveDeletedTopic save) {
-      return DeletedTopicWords.save(save.topic());
+      return DeletedTopicWords.save(save.topic(), save.assignment());
     }
     if (step instanceof RescueStep.CreateTopic create) {
       return DeletedTopicWords.create(create.topic(), create.origin(), create.overrides());
