@@ -9,6 +9,8 @@ import org.logdiff.analysis.report.Words;
 
 /** Says what an answer had to do without, for the commands that show no {@link Coverage}. */
 public final class UnknownEvidence {
+  public static final String NOT_IN_COPY = "missing or unusable in this copy";
+
   private UnknownEvidence() {}
 
   /**
@@ -18,6 +20,12 @@ public final class UnknownEvidence {
    */
   public static Optional<NotExamined> note(
       Replica replica, String consequence, EvidenceKind... kinds) {
+    return note(replica, NOT_IN_COPY, consequence, kinds);
+  }
+
+  /** The same with another reason than a gap in the copy. */
+  public static Optional<NotExamined> note(
+      Replica replica, String reason, String consequence, EvidenceKind... kinds) {
     List<String> unknown =
         Stream.of(kinds)
             .filter(kind -> !replica.inventory().knows(kind))
@@ -27,10 +35,7 @@ public final class UnknownEvidence {
         ? Optional.empty()
         : Optional.of(
             new NotExamined(
-                replica.name(),
-                Words.and(unknown),
-                "missing or unusable in this copy, so " + consequence,
-                false));
+                replica.name(), Words.and(unknown), reason + ", so " + consequence, false));
   }
 
   /** Of the comparison that an answer rests on; empty if it lacked nothing that can hide a loss. */

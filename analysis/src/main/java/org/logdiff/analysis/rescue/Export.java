@@ -344,6 +344,9 @@ public final class Export implements Closeable {
         .isPresent()) {
       UnknownEvidence.note(
               given.replica(),
+              given.isSetAside()
+                  ? "does not cover a directory that the broker has renamed"
+                  : UnknownEvidence.NOT_IN_COPY,
               "records that were deleted with kafka-delete-records.sh may be included",
               EvidenceKind.LOG_START_CHECKPOINT)
           .ifPresent(notes::add);

@@ -133,7 +133,9 @@ public final class ExportRenderer {
     for (Map.Entry<String, List<OffsetRange>> refused : report.refused().entrySet()) {
       lines.say(true, "Refused " + offsets(refused.getValue()) + ": " + refused.getKey() + ".");
     }
-    lines.say(!report.refused().isEmpty(), "--as json can write every record.");
+    lines.say(
+        !report.refused().isEmpty(),
+        "--as console-producer can write headers, and --as json every record. Give the next export a new --out.");
     lines.say(
         report.abortedRecords() > 0,
         "Left out as aborted: " + records(report.abortedRecords()) + ".");
