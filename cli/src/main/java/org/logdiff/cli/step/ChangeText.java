@@ -126,6 +126,9 @@ final class ChangeText {
                                           : ""))
                           .toList())));
       others.examples.forEach(out);
+      if (others.count > MOST_EXAMPLES) {
+        out.accept("    and " + (others.count - MOST_EXAMPLES) + " more");
+      }
     }
     if (tombstones + values > 0) {
       // The writer still skips a key whose newer record turns out to be a producer's.
