@@ -119,14 +119,16 @@ class RescueSavesTest {
   }
 
   @Test
-  void theStopForADeletedTopicNamesTheBrokersThatHadAllItsPartitions() {
+  void theStopForADeletedTopicNamesFewBrokersThatHadAllItsPartitions() {
     Map.<List<List<Integer>>, String>of(
             List.of(),
             "stop as few brokers as possible",
             List.of(List.of(1, 2), List.of(2, 3), List.of(3, 1)),
-            "stop several brokers",
+            "stop brokers 1 and 2, which together had",
+            List.of(List.of(1, 3), List.of(3, 2)),
+            "stop broker 3, which had",
             List.of(List.of(4, 2, 1), List.of(2, 3, 4)),
-            "were on brokers 2 and 4.")
+            "stop any one of brokers 2 and 4,")
         .forEach(
             (assignment, words) -> {
               String stop = saveOfDeletedTopic(assignment).get(1).text();

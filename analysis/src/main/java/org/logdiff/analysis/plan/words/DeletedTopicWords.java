@@ -1,8 +1,12 @@
 package org.logdiff.analysis.plan.words;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
@@ -47,18 +51,34 @@ final class DeletedTopicWords {
     String brokers;
     if (assignment.isEmpty()) {
       brokers =
-          "as few brokers as possible, so that each partition keeps one replica that was in the ISR";
-    } else if (withAll.isEmpty()) {
-      brokers =
-          "several brokers, because none had all partitions. Each partition must keep one replica that was in the ISR";
+          "as few brokers as possible, so that each partition has a replica on a stopped broker";
+    } else if (withAll.size() > 1) {
+      brokers = "any one of " + ShortIsr.brokers(withAll) + ", each of which had all partitions";
     } else {
+      List<Integer> nodes = covering(assignment);
       brokers =
-          "one broker that was in the ISR of all partitions. All of them were on "
-              + ShortIsr.brokers(withAll);
+          ShortIsr.brokers(nodes)
+              + (nodes.size() > 1 ? ", which together" : ", which")
+              + " had all partitions";
     }
     return "Only if that copy would take too long, stop "
         + brokers
-        + ". A stop can take other topics offline, and cost the KRaft controllers their majority. Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
+        + ". A replica that was out of the ISR lacks the latest records. A stop can take other topics offline, and cost the KRaft controllers their majority. Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
+  }
+
+  /** Few brokers that have a replica of each partition: always the one with most of the rest. */
+  private static List<Integer> covering(List<List<Integer>> assignment) {
+    List<List<Integer>> rest = new ArrayList<>(assignment);
+    rest.removeIf(List::isEmpty);
+    SortedSet<Integer> chosen = new TreeSet<>();
+    while (!rest.isEmpty()) {
+      Map<Integer, Integer> counts = new TreeMap<>();
+      rest.forEach(replicas -> replicas.forEach(node -> counts.merge(node, 1, Integer::sum)));
+      Integer node = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+      chosen.add(node);
+      rest.removeIf(replicas -> replicas.contains(node));
+    }
+    return List.copyOf(chosen);
   }
 
   private static Command onDeleted(String topic, String findAction) {
