@@ -79,7 +79,7 @@ final class ReplacedSegments {
 
   /** Empty if the copying explains the finding. */
   Optional<Finding> revised(Finding finding) {
-    if (!INDEX_AGAINST_LOG.contains(finding.kind())) {
+    if (!restsOnIndex(finding)) {
       return Optional.of(finding);
     }
     String file = finding.exhibits().get(0).file().getFileName().toString();
@@ -89,6 +89,9 @@ final class ReplacedSegments {
       case MAY_EXPLAIN ->
           Optional.of(
               finding
+                  .withSummary(
+                      finding.summary()
+                          + ", unless the log cleaner replaced the segment during the copy")
                   .inferredFrom(
                       Stream.concat(
                               Stream.of(
@@ -98,6 +101,12 @@ final class ReplacedSegments {
                   .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT, true)));
       case RULED_OUT -> Optional.of(finding);
     };
+  }
+
+  /** Only an index shows that a log without damaged bytes is truncated. */
+  private static boolean restsOnIndex(Finding finding) {
+    return INDEX_AGAINST_LOG.contains(finding.kind())
+        || (finding.kind() == FindingKind.DAMAGED_BATCH && finding.exhibits().get(0).length() == 0);
   }
 
   /** If the broker was down, its own files do not belong together, so that must be asked. */

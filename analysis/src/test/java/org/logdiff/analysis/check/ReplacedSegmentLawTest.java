@@ -24,6 +24,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.EvidenceView;
@@ -43,10 +44,8 @@ class ReplacedSegmentLawTest {
   @CsvSource({"tv0, first", "tv0, second", "tv2, first", "tv2, second"})
   void onlyABrokerThatWasDownIsBlamedForIndexesOfAnotherPass(
       String protocol, String pass, @TempDir Path temporary) throws IOException {
-    Path stages =
-        Samples.named("cleaned-between-captures-" + protocol).directory().resolve("stages");
-    Path before = stages.resolve(pass + "-pass-before/kafka2");
-    Path after = stages.resolve(pass + "-pass-after/kafka2");
+    Path before = stage(protocol, pass + "-pass-before");
+    Path after = stage(protocol, pass + "-pass-after");
     int doubted = 0;
     for (int newFiles = 0; newFiles < (1 << SUFFIXES.size()); newFiles++) {
       Path copy = mixed(before, after, newFiles, temporary.resolve("copy" + newFiles));
@@ -75,6 +74,35 @@ class ReplacedSegmentLawTest {
       }
     }
     assertTrue(doubted > 0);
+  }
+
+  /** A copy in the order of the names finds that the later segments have been merged away. */
+  @ParameterizedTest
+  @CsvSource({"tv0, first", "tv0, second", "tv2, first", "tv2, second"})
+  void anOldLogAmongNewFilesIsCopiedAgainBeforeAnyChange(
+      String protocol, String pass, @TempDir Path temporary) throws IOException {
+    Path before = stage(protocol, pass + "-pass-before");
+    Path after = stage(protocol, pass + "-pass-after");
+    Path copy = mixed(before, after, (1 << SUFFIXES.size()) - 1, temporary);
+    replace(copy, before, SEGMENT + "index");
+    replace(copy, before, SEGMENT + "log");
+
+    Result<CheckReport> result = check(copy, Optional.of(true));
+    List<Finding> errors =
+        result.report().partitions().get(0).findings().stream()
+            .filter(finding -> finding.severity() == Severity.ERROR)
+            .toList();
+    assertTrue(kinds(errors).contains(FindingKind.DAMAGED_BATCH), errors::toString);
+    errors.forEach(
+        error ->
+            assertEquals(FindingCertainty.PROBABLE, FindingCertainty.of(error), error.summary()));
+    assertEquals(ClusterAction.COPY_AGAIN, result.plan().actions().get(0).type());
+  }
+
+  private static Path stage(String protocol, String name) {
+    return Samples.named("cleaned-between-captures-" + protocol)
+        .directory()
+        .resolve("stages/" + name + "/kafka2");
   }
 
   /**

@@ -306,15 +306,15 @@ record ClusterWords(Subject subject) {
             .toList();
     return new AdviceBuilder(
             "Check that the files of " + subject.broker() + " were copied completely")
+        .sayIf(
+            subject.has(SEGMENT_MAY_BE_REPLACED),
+            "On a running broker, the log cleaner can replace a segment between the copies of its log and its indexes. Go on only if logdiff check finds the fault again in a new copy, or in the broker's own log dir.")
         .say(
             "If these are copies, compare the names and sizes of the files"
                 + ofPartitions()
                 + " with the broker's own"
                 + (files.isEmpty() ? "" : " (" + Words.some(files, 3) + ")")
                 + ". Copy again what differs, if possible while the broker is stopped, and run logdiff again. Do nothing to the broker before.")
-        .sayIf(
-            subject.has(SEGMENT_MAY_BE_REPLACED),
-            "On a running broker, the log cleaner can replace a segment between the copies of its log and its indexes. Go on only if logdiff check finds the fault again in a new copy, or in the broker's own log dir.")
         .sayIf(
             subject.has(REBUILD_IF_COPY_IS_WHOLE),
             "If the broker's own files are the same, its replica is damaged. Compare the other replicas without it. If they agree, rebuild it as logdiff explain unexplained-loss shows.")
