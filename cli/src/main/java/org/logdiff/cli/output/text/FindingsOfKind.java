@@ -134,7 +134,12 @@ final class FindingsOfKind implements Cause {
           case RECORDS_ARE_UNACCOUNTED -> "Some records are not accounted for.";
           case FILES_DISAGREE -> "Some files contradict each other.";
           case COMPACTION_HAS_STALLED -> "Compaction has stalled.";
-          case SEGMENT_IS_CORRUPT -> "A log segment is corrupt.";
+          case SEGMENT_IS_CORRUPT ->
+              findings.stream()
+                      .allMatch(
+                          each -> each.finding().detail().has(Fact.MAY_BE_OF_REPLACED_SEGMENT))
+                  ? "A log segment is truncated, or was replaced during the copy."
+                  : "A log segment is corrupt.";
           case KEYS_ARE_DISPUTED -> "The replicas disagree about some keys.";
           case CONSUMERS_ARE_BLOCKED -> "An open transaction blocks read_committed consumers.";
           case LOST_ON_ALL_REPLICAS -> "Committed records were lost on all replicas.";
