@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,38 @@ class RunningBrokersTest {
     }
     run("check", cluster.broker(2), "-p", "foo-0")
         .assertIs(3, "started or stopped during the copy");
+  }
+
+  @Test
+  void indexesThatAStartHasPreallocatedLoseRecordsOnlyIfTheBrokerIsDown() throws IOException {
+    cluster.copiedNow(2).crashed(2).inSync(0).inSync(1).withIsr(2);
+    Path broker = cluster.broker(2);
+    Files.createFile(broker.resolve(".kafka_cleanshutdown"));
+    for (String file : List.of(".kafka_cleanshutdown", "recovery-point-offset-checkpoint")) {
+      Files.setLastModifiedTime(
+          broker.resolve(file), Files.getLastModifiedTime(broker.resolve(CHECKPOINT)));
+    }
+    shift(broker.resolve("meta.properties"), -60);
+    for (String index : List.of("index", "timeindex")) {
+      Files.write(broker.resolve("foo-0/00000000000000000036." + index), new byte[2400]);
+    }
+    Function<List<String>, Printed> start =
+        options ->
+            run(
+                Stream.concat(
+                        Stream.of(
+                            "start",
+                            broker,
+                            "--beside",
+                            cluster.broker(1),
+                            "--config",
+                            "cleanup.policy=compact,delete"),
+                        options.stream())
+                    .toArray());
+
+    start.apply(List.of()).assertIs(1, "too early", "1. Check that Kafka is down");
+    start.apply(List.of("--brokers-were", "down")).assertIs(1, "too early");
+    start.apply(List.of("--brokers-were", "running")).assertIs(3, "the broker was running");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.readiness;
 
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -10,12 +11,13 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.copy.BrokerCopies;
+import org.logdiff.format.TopicPartition;
 
 /**
  * What the simulated start of a broker means if its files were, or may have been, copied while it
  * ran.
  */
-record RunningCopy(BrokerCopy copy, boolean isAnyFenced) {
+record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
   /** The files of running brokers are copied one after the other, so their logs look short. */
   private static final Set<Hazard.Cause> OF_LOG_ENDS =
       EnumSet.of(
@@ -36,7 +38,8 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced) {
   static RunningCopy of(int nodeId, BrokerCopies copies) {
     return new RunningCopy(
         copies.of(nodeId),
-        !copies.nodeIds().stream().map(copies::of).allMatch(BrokerCopy::isActive));
+        !copies.nodeIds().stream().map(copies::of).allMatch(BrokerCopy::isActive),
+        copies);
   }
 
   static boolean canCause(Hazard hazard) {
@@ -51,7 +54,7 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced) {
   /** Empty if the copying explains the finding. */
   Optional<Finding> judged(Finding finding) {
     Hazard hazard = finding.detail().hazard();
-    boolean isOfOlderFiles = hazard != null && canCause(hazard);
+    boolean isOfOlderFiles = hazard != null && (canCause(hazard) || isOfUntrimmedIndex(hazard));
     if (isOfOlderFiles && isOutdated() && !suggestsRestore(hazard)) {
       return Optional.empty();
     }
@@ -66,6 +69,23 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced) {
                 .withSummary("if the brokers are down: " + finding.summary())
                 .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true))
             : finding);
+  }
+
+  /**
+   * If the broker started or stopped during the copy, a preallocated time index lies beside the
+   * clean shutdown file. A start would take its last zeros for the segment's largest timestamp.
+   */
+  private boolean isOfUntrimmedIndex(Hazard hazard) {
+    if (hazard.cause() != Hazard.Cause.EARLY_RETENTION) {
+      return false;
+    }
+    Path directory = hazard.path().getParent();
+    return TopicPartition.parse(directory.getFileName().toString()).stream()
+        .flatMap(partition -> copies.sourcesOf(partition).stream())
+        .anyMatch(
+            source ->
+                source.directory().equals(directory)
+                    && source.logDir().copy().reason() == BrokerCopy.Reason.RESTARTED);
   }
 
   /**
