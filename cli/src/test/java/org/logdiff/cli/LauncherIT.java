@@ -868,6 +868,35 @@ class LauncherIT {
   }
 
   @Test
+  void aBuildThatStoppedBeforeTheLibrariesIsRepeated() throws Exception {
+    Path checkout = folder.resolve("checkout");
+    // The first build writes only the program's jar, and then the launcher is killed.
+    fakeCheckout(
+        checkout,
+        """
+        if [ -e cli/target/lib/logdiff-cli.jar ]; then
+          cp "%1$s"/lib/*.jar cli/target/lib/
+        else
+          cp "%1$s"/lib/logdiff-cli.jar cli/target/lib/
+          kill -KILL "$LAUNCHER_PID"
+        fi
+        """
+            .formatted(distribution));
+    List<String> command =
+        List.of(
+            "bash",
+            "-c",
+            "LAUNCHER_PID=$$ exec \"$0\" --version",
+            checkout.resolve("bin/logdiff").toString());
+    assertEquals("", run(command, environment, current).out());
+
+    Outcome second = run(command, environment, current);
+    assertTrue(second.out().matches(VERSION), second.err());
+    assertVersion(run(command, environment, current));
+    assertEquals(2, Files.readAllLines(folder.resolve("mvn.log")).size());
+  }
+
+  @Test
   void aFailingBuildShowsWhatMavenSays() throws Exception {
     Path checkout = folder.resolve("checkout");
     fakeCheckout(checkout, "echo '[ERROR] it is broken'; exit 1");
