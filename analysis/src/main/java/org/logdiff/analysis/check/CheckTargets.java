@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.request.DeletedReplicas;
 import org.logdiff.analysis.replica.request.DirectoryNames;
 import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -123,15 +124,25 @@ final class CheckTargets {
             .flatMap(broker -> broker.targets().stream())
             .map(target -> target.source().partition())
             .toList();
+    DeletedReplicas deleted = new DeletedReplicas();
+    brokers.stream()
+        .flatMap(broker -> broker.whole().stream())
+        .forEach(listing -> listing.partitions().forEach(deleted::add));
     for (String wanted : request.partitions()) {
       if (found.stream().noneMatch(partition -> partition.toString().equals(wanted))) {
-        failures.add(Shown.partition(wanted) + ": no such partition in any of the directories");
+        failures.add(
+            Shown.partition(wanted)
+                + deleted
+                    .ofPartition(wanted)
+                    .orElse(": no such partition in any of the directories"));
       }
     }
     for (String glob : request.topicGlobs()) {
       Pattern pattern = Glob.pattern(glob);
       if (found.stream().noneMatch(partition -> pattern.matcher(partition.topic()).matches())) {
-        failures.add(Shown.topic(glob) + ": no such topic in any of the directories");
+        failures.add(
+            Shown.topic(glob)
+                + deleted.ofTopics(pattern).orElse(": no such topic in any of the directories"));
       }
     }
   }

@@ -60,6 +60,7 @@ public final class RequestResolver {
   private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
   private final Map<Integer, String> namesByNodeId = new HashMap<>();
   private final Set<TopicPartition> unread = new TreeSet<>();
+  private final DeletedReplicas deleted = new DeletedReplicas();
   private FetchedCluster fetched = new FetchedCluster(List.of());
   private boolean areAllRead;
 
@@ -425,6 +426,7 @@ public final class RequestResolver {
     if (logDir.isSlimCopyWithout(name.partition()) || logDir.isOnlyWitness(name.partition())) {
       return;
     }
+    deleted.add(name);
     if (name.state() != PartitionDirectoryName.State.CURRENT) {
       notes.add(
           new NotExamined(
@@ -486,10 +488,14 @@ public final class RequestResolver {
             NearestNames.to(wanted, existing.stream().map(Object::toString).toList());
         failures.add(
             Shown.partition(wanted)
-                + ": no such partition in any of the directories"
-                + (nearest.isEmpty()
-                    ? ""
-                    : "; similar names: " + Shown.foreign(String.join(", ", nearest))));
+                + deleted
+                    .ofPartition(wanted)
+                    .orElse(
+                        ": no such partition in any of the directories"
+                            + (nearest.isEmpty()
+                                ? ""
+                                : "; similar names: "
+                                    + Shown.foreign(String.join(", ", nearest)))));
       }
     }
     for (String wanted : selection.topicGlobs()) {
@@ -499,8 +505,11 @@ public final class RequestResolver {
             existing.stream().map(TopicPartition::topic).distinct().toList();
         failures.add(
             Shown.topic(wanted)
-                + ": no such topic in any of the directories; similar names: "
-                + Shown.foreign(String.join(", ", NearestNames.to(wanted, topics))));
+                + deleted
+                    .ofTopics(glob)
+                    .orElse(
+                        ": no such topic in any of the directories; similar names: "
+                            + Shown.foreign(String.join(", ", NearestNames.to(wanted, topics)))));
       }
     }
   }
