@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -130,6 +131,89 @@ class RunningBrokersTest {
     }
     run("check", cluster.broker(2), "-p", "foo-0")
         .assertIs(3, "started or stopped during the copy");
+    run("check", cluster.broker(2), "-p", "foo-0", "--brokers-were", "running").assertIs(0);
+    run("start", cluster.broker(2), "--config", "cleanup.policy=compact,delete")
+        .assertIs(1, "too early", "1. Check that Kafka is down");
+  }
+
+  @Test
+  void aCheckpointOfTheNextRunShowsNoLossInAPartitionThatWasCopiedBeforeTheStart()
+      throws IOException {
+    cluster.cut(2, 0).copiedNow(2);
+    Path broker = cluster.broker(2);
+    Path cleanShutdown = broker.resolve(".kafka_cleanshutdown");
+    Files.write(cleanShutdown, new byte[0]);
+    Files.setLastModifiedTime(
+        cleanShutdown,
+        Files.getLastModifiedTime(broker.resolve("recovery-point-offset-checkpoint")));
+    shift(broker.resolve("meta.properties"), -60);
+    shift(broker.resolve(CHECKPOINT), 30);
+    Object[] check = {"check", broker, "-p", "foo-0", "--brokers-were", "running"};
+    run(check).assertIs(3, "high-watermark-beyond-log-end");
+
+    Files.write(
+        broker.resolve("__cluster_metadata-0/00000000000000000000.timeindex"), new byte[2400]);
+    run(check).assertIs(0);
+    run("check", broker, "-p", "foo-0", "--brokers-were", "down")
+        .assertIs(3, "high-watermark-beyond-log-end");
+  }
+
+  @Test
+  void aLaterCheckpointOfTheCleanerDoesNotProveATailCommitted() throws IOException {
+    Path sample =
+        Corpus.unpack(
+            Samples.directory().resolveSibling("random-transactions"), "marker-in-tail", folder);
+    Path formerLeader = sample.resolve("kafka3");
+    Files.delete(formerLeader.resolve(".kafka_cleanshutdown"));
+    Files.writeString(formerLeader.resolve("cleaner-offset-checkpoint"), "0\n1\nstate 0 5900\n");
+
+    String text =
+        run(
+                "compare",
+                sample.resolve("kafka1"),
+                formerLeader,
+                "-p",
+                "state-0",
+                "--brokers-were",
+                "running")
+            .text();
+    assertTrue(text.contains("records that were never committed"), text);
+    assertFalse(text.contains("conflicting-record"), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tv0", "tv2"})
+  void theComparisonDoubtsATruncationThatAReplacedSegmentExplains(String protocol)
+      throws IOException {
+    Path stages =
+        Samples.named("cleaned-between-captures-" + protocol).directory().resolve("stages");
+    Path copy = withoutMetadataLog(stages.resolve("second-pass-after/kafka2"));
+    Files.delete(copy.resolve(".kafka_cleanshutdown"));
+    shift(copy.resolve(CHECKPOINT), -60);
+    for (String file :
+        List.of("foo-0/00000000000000000000.log", "foo-0/00000000000000000000.index")) {
+      Files.write(
+          copy.resolve(file),
+          Files.readAllBytes(stages.resolve("second-pass-before/kafka2").resolve(file)));
+    }
+    Path other = withoutMetadataLog(stages.resolveSibling("kafka1"));
+
+    String ofRunning =
+        run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running").text();
+    assertTrue(ofRunning.contains("two batches, unless the log cleaner replaced"), ofRunning);
+    String ofCrashed = run("compare", other, copy, "-p", "foo-0", "--brokers-were", "down").text();
+    assertTrue(ofCrashed.contains("truncated between two batches."), ofCrashed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"compare,-t,gone", "compare,-p,gone-0", "check,-t,g*", "check,-p,gone-0"})
+  void aTopicThatWasJustDeletedIsSavedAtOnce(String command, String option, String name)
+      throws IOException {
+    Path broker = cluster.broker(1);
+    Files.move(broker.resolve("foo-0"), broker.resolve("gone-0." + "a".repeat(32) + "-delete"));
+
+    String text = run(command, broker.getParent(), option, name).text();
+    assertTrue(text.contains(name + ": only -delete directories are left"), text);
   }
 
   @Test
@@ -235,6 +319,19 @@ class RunningBrokersTest {
     } finally {
       brokers.shutdownNow();
     }
+  }
+
+  /** A sample's metadata log would show that its brokers were stopped. */
+  private Path withoutMetadataLog(Path logDir) throws IOException {
+    Path copy = folder.resolve(logDir.getFileName());
+    try (Stream<Path> all = Files.walk(logDir)) {
+      for (Path file : all.map(logDir::relativize).toList()) {
+        if (!file.startsWith("__cluster_metadata-0")) {
+          Files.copy(logDir.resolve(file), copy.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+      }
+    }
+    return copy;
   }
 
   private Path collect(int node, String name) {

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.ReplacedSegmentDoubt;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -86,19 +85,7 @@ final class ReplacedSegments {
     long baseOffset = LogFileName.parse(file).offset().orElseThrow();
     return switch (byBaseOffset.getOrDefault(baseOffset, Copying.RULED_OUT)) {
       case EXPLAINS -> Optional.empty();
-      case MAY_EXPLAIN ->
-          Optional.of(
-              finding
-                  .withSummary(
-                      finding.summary()
-                          + ", unless the log cleaner replaced the segment during the copy")
-                  .inferredFrom(
-                      Stream.concat(
-                              Stream.of(
-                                  "the log cleaner did not replace the segment while its files were copied"),
-                              finding.assumptions().stream())
-                          .toList())
-                  .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT, true)));
+      case MAY_EXPLAIN -> Optional.of(ReplacedSegmentDoubt.addedTo(finding));
       case RULED_OUT -> Optional.of(finding);
     };
   }

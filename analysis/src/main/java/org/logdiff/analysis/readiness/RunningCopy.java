@@ -54,12 +54,14 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
   /** Empty if the copying explains the finding. */
   Optional<Finding> judged(Finding finding) {
     Hazard hazard = finding.detail().hazard();
-    boolean isOfOlderFiles = hazard != null && (canCause(hazard) || isOfUntrimmedIndex(hazard));
+    boolean isUntrimmed = hazard != null && isOfUntrimmedIndex(hazard);
+    boolean isOfOlderFiles = isUntrimmed || (hazard != null && canCause(hazard));
     if (isOfOlderFiles && isOutdated() && !suggestsRestore(hazard)) {
       return Optional.empty();
     }
     boolean isConditional =
-        (isOfOlderFiles && (isOutdated() || copy.runsAgain()))
+        isUntrimmed
+            || (isOfOlderFiles && (isOutdated() || copy.runsAgain()))
             || (needsCrash(finding)
                 && !copy.wasRunning()
                 && (copy.mayStillRun() || copy.runsAgain()));

@@ -87,7 +87,9 @@ public enum Copying {
     return replica.copy().mayHaveRun()
         && !replica.copy().wasSeenRunning()
         && (isCompacted || replica.cleanedTo().isPresent())
-        && segment.extent().nextBaseOffset() != Long.MAX_VALUE;
+        // The copy's last segment is a closed one if the later segments were merged into it.
+        && (segment.extent().nextBaseOffset() != Long.MAX_VALUE
+            || mayExplainCleanerOffset(replica));
   }
 
   /** For a difference that any running broker can cause. */
@@ -105,8 +107,9 @@ public enum Copying {
               "the broker's next start",
               "the broker was started or stopped during the copy: "
                   + copy.reason().words()
-                  + ". Copy it again. If the stopped broker really has these files, run logdiff start",
-              !copy.hasStartedSince()));
+                  + ". Copy it again, or add --brokers-were running if it runs. If the stopped broker really has these files, run logdiff start --brokers-were down",
+              !copy.hasStartedSince()
+                  && !StatedBrokers.of(replica.view()).wereRunning().orElse(false)));
     }
     if (replica.fetched().isPresent()
         || replica.highWatermark().orElse(0) <= replica.logEndOffset()) {

@@ -220,6 +220,16 @@ public record Replica(
     return Math.max(logStartOffset, Math.max(highWatermark.orElse(0), cleanedTo.orElse(0)));
   }
 
+  /**
+   * The same for the records in these files. A cleaner's checkpoint that was copied later can be
+   * about other records, which the replica has fetched after a truncation.
+   */
+  public long copiedRecordsCommittedBelow() {
+    return Copying.mayExplainCleanerOffset(this)
+        ? Math.max(logStartOffset, highWatermark.orElse(0))
+        : committedBelow();
+  }
+
   public long sizeBytes() {
     return segments.stream().mapToLong(Segment::sizeBytes).sum();
   }

@@ -99,6 +99,31 @@ class ReplacedSegmentLawTest {
     assertEquals(ClusterAction.COPY_AGAIN, result.plan().actions().get(0).type());
   }
 
+  /** The segments that tar had listed are gone, and the active one is newer than that listing. */
+  @ParameterizedTest
+  @CsvSource({"tv0, first", "tv0, second", "tv2, first", "tv2, second"})
+  void aReplacedSegmentCanBeTheLastOneOfTheCopy(
+      String protocol, String pass, @TempDir Path temporary) throws IOException {
+    Path before = stage(protocol, pass + "-pass-before");
+    Path after = stage(protocol, pass + "-pass-after");
+    int doubted = 0;
+    for (int newFiles = 0; newFiles < (1 << SUFFIXES.size()); newFiles++) {
+      Path copy = mixed(before, after, newFiles, temporary.resolve("copy" + newFiles));
+      try (Stream<Path> files = Files.list(copy.resolve("foo-0"))) {
+        for (Path file : files.toList()) {
+          if (file.getFileName().toString().matches("0+[1-9]\\d*\\..*")) {
+            Files.delete(file);
+          }
+        }
+      }
+      for (Finding finding : aboutIndexes(check(copy, Optional.of(true)))) {
+        doubted++;
+        assertEquals(FindingCertainty.PROBABLE, FindingCertainty.of(finding), finding.summary());
+      }
+    }
+    assertTrue(doubted > 0);
+  }
+
   private static Path stage(String protocol, String name) {
     return Samples.named("cleaned-between-captures-" + protocol)
         .directory()

@@ -52,7 +52,7 @@ public final class TailJudge {
    * @throws IOException if the medium fails
    */
   public TailFate fate(int tailEpoch, int laterEpoch) throws IOException {
-    if (holders.stream().anyMatch(holder -> holder.committedBelow() > partingOffset)) {
+    if (holders.stream().anyMatch(holder -> holder.copiedRecordsCommittedBelow() > partingOffset)) {
       return TailFate.BELOW_HIGH_WATERMARK;
     }
     List<PartitionEvent> unclean =

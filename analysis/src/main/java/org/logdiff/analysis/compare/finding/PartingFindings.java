@@ -223,11 +223,11 @@ public final class PartingFindings {
     String statement =
         switch (parting.fate()) {
           case BELOW_HIGH_WATERMARK ->
-              holder.committedBelow() > parting.offset()
+              holder.copiedRecordsCommittedBelow() > parting.offset()
                   ? "by its checkpoints, the high watermark of "
                       + holder.name()
                       + " had reached "
-                      + holder.committedBelow()
+                      + holder.copiedRecordsCommittedBelow()
                   : "the high watermark had passed that offset on another replica that has these records";
           case CLEAN_ELECTIONS ->
               "all elections since were clean, and such a leader has everything that was committed";

@@ -46,6 +46,7 @@ public final class BrokerCopies {
   private final Map<Integer, BrokerCopy> byHeartbeats = new ConcurrentHashMap<>();
   private final Map<Path, LogDir> read = new ConcurrentHashMap<>();
   private final Map<Integer, Boolean> isWriting = new ConcurrentHashMap<>();
+  private final Map<Integer, Boolean> isRestarted = new ConcurrentHashMap<>();
 
   /**
    * @param given the log dirs of the brokers and controllers of one cluster
@@ -181,6 +182,11 @@ public final class BrokerCopies {
       return BrokerCopy.because(byOwnFiles);
     }
     BrokerCopy copy = byHeartbeats(nodeId);
+    if (byOwnFiles == Reason.CLEAN_SHUTDOWN_FILE
+        && !isStated(false)
+        && isRestarted.computeIfAbsent(nodeId, this::hasCheckpointOfNextRun)) {
+      return copy.with(Reason.RESTARTED);
+    }
     if (byOwnFiles != Reason.NO_SIGN) {
       return copy.with(byOwnFiles);
     }
@@ -199,6 +205,19 @@ public final class BrokerCopies {
       return copy.with(Reason.STATED_RUNNING);
     }
     return !copy.wasRunning() && isCopiedNext(nodeId, copy) ? copy.with(Reason.COPIED_NEXT) : copy;
+  }
+
+  private boolean hasCheckpointOfNextRun(int nodeId) {
+    try {
+      for (LogDirectory listing : logDirsOf(nodeId)) {
+        if (RestartSigns.areInCheckpoints(listing, () -> filesOf(listing))) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      return false; // the report lists the files that could not be read
+    }
   }
 
   private boolean isStated(boolean wereRunning) {

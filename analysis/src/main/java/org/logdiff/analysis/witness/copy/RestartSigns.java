@@ -1,21 +1,27 @@
 package org.logdiff.analysis.witness.copy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
 
 /**
@@ -29,6 +35,40 @@ final class RestartSigns {
   private static final int TAIL_BYTES = 12;
 
   private RestartSigns() {}
+
+  /**
+   * Whether a checkpoint was copied after the broker had started again. Such a checkpoint does not
+   * fit the partitions that were copied earlier either. A late time alone can come from a copy that
+   * has not kept the times, so some partition must show the start too.
+   */
+  static boolean areInCheckpoints(LogDirectory listing, Supplier<LogDir> files) throws IOException {
+    EvidenceView view = listing.view();
+    DirectoryEntry cleanShutdown =
+        view.describe(listing.path().resolve(CleanShutdownMarker.FILE_NAME));
+    if (cleanShutdown == null || !hasCheckpointAfter(listing, cleanShutdown.lastModifiedMs())) {
+      return false;
+    }
+    for (PartitionDirectoryName name : listing.partitions()) {
+      Path directory = listing.path().resolve(name.name());
+      if (name.state() == PartitionDirectoryName.State.CURRENT
+          && areIn(
+              new ReplicaSource("", files.get(), directory, name.partition()), cleanShutdown)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasCheckpointAfter(LogDirectory listing, long stoppedMs)
+      throws IOException {
+    for (OffsetCheckpoint.Kind kind : OffsetCheckpoint.Kind.values()) {
+      DirectoryEntry file = listing.view().describe(listing.path().resolve(kind.fileName()));
+      if (file != null && file.lastModifiedMs() > stoppedMs + SAME_TIME_MS) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   static boolean areIn(ReplicaSource source, DirectoryEntry cleanShutdown) throws IOException {
     EvidenceView view = source.view();
