@@ -182,16 +182,21 @@ class RunningBrokersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"tv0", "tv2"})
-  void theComparisonDoubtsATruncationThatAReplacedSegmentExplains(String protocol)
-      throws IOException {
+  @CsvSource({
+    "tv0, log index, truncated between two batches",
+    "tv2, log index, truncated between two batches",
+    "tv0, log index timeindex txnindex, nothing explains why",
+    "tv2, log index timeindex txnindex, nothing explains why"
+  })
+  void theComparisonDoubtsAFaultThatAReplacedSegmentExplains(
+      String protocol, String oldSuffixes, String fault) throws IOException {
     Path stages =
         Samples.named("cleaned-between-captures-" + protocol).directory().resolve("stages");
     Path copy = withoutMetadataLog(stages.resolve("second-pass-after/kafka2"));
     Files.delete(copy.resolve(".kafka_cleanshutdown"));
     shift(copy.resolve(CHECKPOINT), -60);
-    for (String file :
-        List.of("foo-0/00000000000000000000.log", "foo-0/00000000000000000000.index")) {
+    for (String suffix : oldSuffixes.split(" ", -1)) {
+      String file = "foo-0/00000000000000000000." + suffix;
       Files.write(
           copy.resolve(file),
           Files.readAllBytes(stages.resolve("second-pass-before/kafka2").resolve(file)));
@@ -200,9 +205,11 @@ class RunningBrokersTest {
 
     String ofRunning =
         run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running").text();
-    assertTrue(ofRunning.contains("two batches, unless the log cleaner replaced"), ofRunning);
+    assertTrue(ofRunning.contains(fault + ", unless the log cleaner replaced"), ofRunning);
+    assertTrue(ofRunning.contains("Check that the files of broker 2 were copied"), ofRunning);
     String ofCrashed = run("compare", other, copy, "-p", "foo-0", "--brokers-were", "down").text();
-    assertTrue(ofCrashed.contains("truncated between two batches."), ofCrashed);
+    assertTrue(ofCrashed.contains(fault), ofCrashed);
+    assertFalse(ofCrashed.contains("unless the log cleaner"), ofCrashed);
   }
 
   @ParameterizedTest

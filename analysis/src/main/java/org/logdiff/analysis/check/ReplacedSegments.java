@@ -47,7 +47,7 @@ final class ReplacedSegments {
   static ReplacedSegments of(Replica replica, boolean isCompacted) throws IOException {
     Map<Long, Copying> byBaseOffset = new HashMap<>();
     for (Segment segment : replica.segments()) {
-      if (Copying.mayExplainIndexes(replica, segment, isCompacted)) {
+      if (Copying.mayHaveOverlappedCleaning(replica, segment, isCompacted)) {
         byBaseOffset.put(
             segment.baseOffset(),
             hasTimeIndexOfMergedSegment(replica, segment) ? Copying.EXPLAINS : Copying.MAY_EXPLAIN);

@@ -78,12 +78,14 @@ public enum Copying {
   }
 
   /**
-   * Whether a segment's log and its indexes can be of different passes of the log cleaner, which
-   * replaces all files of a closed segment ({@code UnifiedLog.replaceSegments}, Kafka 4.4.0).
+   * Whether a segment's log can be of another pass of the log cleaner than its indexes or the later
+   * segments. The cleaner replaces all files of a closed segment ({@code
+   * UnifiedLog.replaceSegments}, Kafka 4.4.0).
    *
    * @param isCompacted by the settings, as far as they are known
    */
-  public static boolean mayExplainIndexes(Replica replica, Segment segment, boolean isCompacted) {
+  public static boolean mayHaveOverlappedCleaning(
+      Replica replica, Segment segment, boolean isCompacted) {
     return replica.copy().mayHaveRun()
         && !replica.copy().wasSeenRunning()
         && (isCompacted || replica.cleanedTo().isPresent())

@@ -131,7 +131,7 @@ final class DamageFindings {
     return span.damage().length() == 0
         && replica.segments().stream()
             .filter(segment -> segment.log().path().equals(span.file()))
-            .anyMatch(segment -> Copying.mayExplainIndexes(replica, segment, false));
+            .anyMatch(segment -> Copying.mayHaveOverlappedCleaning(replica, segment, false));
   }
 
   /**
