@@ -546,6 +546,22 @@ public record KindTable(
     };
   }
 
+  /** Whether the finding holds only if a segment's indexes and its log belong together. */
+  public static boolean comparesIndexWithLog(Finding finding) {
+    return switch (finding.kind()) {
+      case OFFSET_INDEX_WRONG_ENTRY,
+          TIME_INDEX_WRONG_ENTRY,
+          SPARSE_INDEX,
+          TRANSACTION_INDEX_MISSING_ENTRY,
+          TRANSACTION_INDEX_UNFOUNDED_ENTRY,
+          TRANSACTION_INDEX_WRONG_ENTRY ->
+          true;
+      // Only an index shows that a log without damaged bytes is truncated.
+      case DAMAGED_BATCH -> finding.exhibits().get(0).length() == 0;
+      default -> false;
+    };
+  }
+
   /** Whether a marker that all replicas lack would explain the finding, and so replace it. */
   public static boolean isAboutUnendedData(Finding finding) {
     return switch (finding.kind()) {

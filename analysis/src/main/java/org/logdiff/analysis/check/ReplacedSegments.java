@@ -1,19 +1,17 @@
 package org.logdiff.analysis.check;
 
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplacedSegmentDoubt;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.index.TimeIndex;
 import org.logdiff.format.index.TimeIndexEntry;
@@ -25,15 +23,6 @@ import org.logdiff.format.layout.LogFileName;
  */
 final class ReplacedSegments {
   static final ReplacedSegments NONE = new ReplacedSegments(Map.of());
-
-  private static final Set<FindingKind> INDEX_AGAINST_LOG =
-      EnumSet.of(
-          FindingKind.OFFSET_INDEX_WRONG_ENTRY,
-          FindingKind.TIME_INDEX_WRONG_ENTRY,
-          FindingKind.SPARSE_INDEX,
-          FindingKind.TRANSACTION_INDEX_MISSING_ENTRY,
-          FindingKind.TRANSACTION_INDEX_UNFOUNDED_ENTRY,
-          FindingKind.TRANSACTION_INDEX_WRONG_ENTRY);
 
   private final Map<Long, Copying> byBaseOffset;
 
@@ -78,7 +67,7 @@ final class ReplacedSegments {
 
   /** Empty if the copying explains the finding. */
   Optional<Finding> revised(Finding finding) {
-    if (!restsOnIndex(finding)) {
+    if (!KindTable.comparesIndexWithLog(finding)) {
       return Optional.of(finding);
     }
     String file = finding.exhibits().get(0).file().getFileName().toString();
@@ -88,12 +77,6 @@ final class ReplacedSegments {
       case MAY_EXPLAIN -> Optional.of(ReplacedSegmentDoubt.addedTo(finding));
       case RULED_OUT -> Optional.of(finding);
     };
-  }
-
-  /** Only an index shows that a log without damaged bytes is truncated. */
-  private static boolean restsOnIndex(Finding finding) {
-    return INDEX_AGAINST_LOG.contains(finding.kind())
-        || (finding.kind() == FindingKind.DAMAGED_BATCH && finding.exhibits().get(0).length() == 0);
   }
 
   /** If the broker was down, its own files do not belong together, so that must be asked. */
