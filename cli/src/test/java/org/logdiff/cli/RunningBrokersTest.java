@@ -130,8 +130,11 @@ class RunningBrokersTest {
       Files.write(cluster.broker(2).resolve("foo-0/00000000000000000036." + index), new byte[2400]);
     }
     run("check", cluster.broker(2), "-p", "foo-0")
-        .assertIs(3, "started or stopped during the copy");
-    run("check", cluster.broker(2), "-p", "foo-0", "--brokers-were", "running").assertIs(0);
+        .assertIs(3, "started or stopped during the copy", "add --brokers-were running");
+    var answered =
+        run("check", cluster.broker(2), "-p", "foo-0", "--brokers-were", "running", "--verbose");
+    answered.assertIs(0, "started or stopped during the copy");
+    assertFalse(answered.text().contains("add --brokers-were running"), answered.text());
     run("start", cluster.broker(2), "--config", "cleanup.policy=compact,delete")
         .assertIs(1, "too early", "1. Check that Kafka is down");
   }
@@ -219,8 +222,8 @@ class RunningBrokersTest {
     Path broker = cluster.broker(1);
     Files.move(broker.resolve("foo-0"), broker.resolve("gone-0." + "a".repeat(32) + "-delete"));
 
-    String text = run(command, broker.getParent(), option, name).text();
-    assertTrue(text.contains(name + ": only -delete directories are left"), text);
+    run(command, broker.getParent(), option, name)
+        .assertIs(2, name + ": only -delete directories are left");
   }
 
   @Test

@@ -103,15 +103,19 @@ public enum Copying {
   public static Optional<NotExamined> noteOn(Replica replica) {
     BrokerCopy copy = replica.copy();
     if (copy.reason() == BrokerCopy.Reason.RESTARTED) {
+      boolean isOpen =
+          !copy.hasStartedSince() && !StatedBrokers.of(replica.view()).wereRunning().orElse(false);
       return Optional.of(
           new NotExamined(
               replica.name(),
               "the broker's next start",
               "the broker was started or stopped during the copy: "
                   + copy.reason().words()
-                  + ". Copy it again, or add --brokers-were running if it runs. If the stopped broker really has these files, run logdiff start --brokers-were down",
-              !copy.hasStartedSince()
-                  && !StatedBrokers.of(replica.view()).wereRunning().orElse(false)));
+                  + (isOpen
+                      ? ". Copy the files again, or add --brokers-were running if the broker is running"
+                      : "")
+                  + ". If the stopped broker really has these files, run logdiff start --brokers-were down",
+              isOpen));
     }
     if (replica.fetched().isPresent()
         || replica.highWatermark().orElse(0) <= replica.logEndOffset()) {

@@ -10,9 +10,9 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 /** Explains a name that matches only {@code -delete} directories, whose records are soon gone. */
 public final class DeletedReplicas {
   private static final String ADVICE =
-      ": only -delete directories are left, which a running broker erases after a minute"
-          + " (file.delete.delay.ms). If the topic was deleted by mistake, copy them out of the log"
-          + " dirs at once, and then run logdiff export";
+      ": only -delete directories are left, which a running broker erases after"
+          + " file.delete.delay.ms, a minute by default. If the topic was deleted by mistake, copy them"
+          + " out of the log dirs at once, and then run logdiff export";
 
   private final List<TopicPartition> partitions = new ArrayList<>();
 
