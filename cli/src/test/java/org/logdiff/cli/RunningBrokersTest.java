@@ -210,6 +210,9 @@ class RunningBrokersTest {
         run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running").text();
     assertTrue(ofRunning.contains(fault + ", unless the log cleaner replaced"), ofRunning);
     assertTrue(ofRunning.contains("Check that the files of broker 2 were copied"), ofRunning);
+    // The command check does not find a record that is missing between two segments.
+    run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running", "--plan")
+        .assertIs(1, "repeat the logdiff command that gave this plan");
     String ofCrashed = run("compare", other, copy, "-p", "foo-0", "--brokers-were", "down").text();
     assertTrue(ofCrashed.contains(fault), ofCrashed);
     assertFalse(ofCrashed.contains("unless the log cleaner"), ofCrashed);

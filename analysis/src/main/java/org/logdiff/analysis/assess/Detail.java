@@ -220,9 +220,7 @@ public record Detail(
     MAY_BE_OF_RUNNING_COPY,
     /** A running broker may have created or renamed the file after its directory was listed. */
     MAY_HAVE_ESCAPED_COPY,
-    /**
-     * The log cleaner may have replaced the segment between the copies of its log and its index.
-     */
+    /** The log cleaner may have replaced or merged the segment while its files were copied. */
     MAY_BE_OF_REPLACED_SEGMENT,
     /** The controllers of a running cluster know whether the records were committed. */
     CONTROLLERS_KNOW,

@@ -3,17 +3,13 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.assess.ReplacedSegmentDoubt;
 import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.diagnosis.cause.IncompleteCopy;
 import org.logdiff.analysis.compare.diagnosis.cause.UncleanElection;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.Copying;
-import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
@@ -45,53 +41,41 @@ public final class LostValueFindings {
         new Step(
             Confidence.OBSERVED, witness.name() + " has a value of the key at " + offset, null));
     steps.addAll(reasons(context, lost));
-    Finding finding =
-        new FindingBuilder(
-                FindingKind.UNEXPLAINED_LOSS,
-                context.fingerprint(
-                    FindingKind.UNEXPLAINED_LOSS, replica, key.history.hash, offset),
-                replica.name(),
-                replica.name()
-                    + " lacks the record at offset "
-                    + offset
-                    + (isCutOff
-                        ? ": the record that had superseded it there was truncated"
-                        : ", and nothing explains why"))
-            .event(
-                isCutOff
-                    ? LifeEvent.TAIL_CUT_OFF
-                    : event instanceof IncompleteCopy.Event
-                        ? LifeEvent.INCOMPLETE_COPY
-                        : LifeEvent.UNKNOWN)
-            .records(offset)
-            .confidence(Confidence.DERIVED)
-            .at(offset)
-            .key(new KeyEvidence(key.history.key()))
-            .producerId(key.producerAt(offset))
-            .reasoning(steps)
-            .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
-            .effects(new KeyView(key, context, transactions).effects())
-            .exhibits(
-                new Exhibits()
-                    .batch(witness, offset, "the record that is lost")
-                    .absence(replica, offset, "has no such record; its next batch is here")
-                    .toList())
-            .picture(
-                new Pictures(context)
-                    .record(offset, key.history.at(offset).mask(), "value of the key", true)
-                    .next(offset)
-                    .toPicture())
-            .build();
-    return mayBeInMergedSegment(replica, offset) ? ReplacedSegmentDoubt.addedTo(finding) : finding;
-  }
-
-  /**
-   * If the cleaner merges a segment into one that was already copied, the copy has no batch from
-   * the end of the earlier segment to the next one, and no file shows that a segment was there.
-   */
-  private static boolean mayBeInMergedSegment(Replica replica, long offset) throws IOException {
-    Segment before = replica.segments().get(replica.segmentOf(offset));
-    return Copying.mayHaveOverlappedCleaning(replica, before, false) && LogEnd.of(before) <= offset;
+    return new FindingBuilder(
+            FindingKind.UNEXPLAINED_LOSS,
+            context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, key.history.hash, offset),
+            replica.name(),
+            replica.name()
+                + " lacks the record at offset "
+                + offset
+                + (isCutOff
+                    ? ": the record that had superseded it there was truncated"
+                    : ", and nothing explains why"))
+        .event(
+            isCutOff
+                ? LifeEvent.TAIL_CUT_OFF
+                : event instanceof IncompleteCopy.Event
+                    ? LifeEvent.INCOMPLETE_COPY
+                    : LifeEvent.UNKNOWN)
+        .records(offset)
+        .confidence(Confidence.DERIVED)
+        .at(offset)
+        .key(new KeyEvidence(key.history.key()))
+        .producerId(key.producerAt(offset))
+        .reasoning(steps)
+        .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
+        .effects(new KeyView(key, context, transactions).effects())
+        .exhibits(
+            new Exhibits()
+                .batch(witness, offset, "the record that is lost")
+                .absence(replica, offset, "has no such record; its next batch is here")
+                .toList())
+        .picture(
+            new Pictures(context)
+                .record(offset, key.history.at(offset).mask(), "value of the key", true)
+                .next(offset)
+                .toPicture())
+        .build();
   }
 
   /** Why no deletion explains it. */

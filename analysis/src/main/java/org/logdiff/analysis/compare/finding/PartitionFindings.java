@@ -217,11 +217,12 @@ public final class PartitionFindings {
     TraceAssumptions traces = new TraceAssumptions(evidence, diagnosis.assumedPresent());
     SkippedMarkerAssumptions times = new SkippedMarkerAssumptions(evidence);
     LeaderChangeAssumptions leaders = new LeaderChangeAssumptions(evidence);
+    MergedSegments merged = new MergedSegments(replicas);
     Spool<Finding> findings = request.listing().spool();
     for (Finding loss : losses) {
       Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
       Finding assuming = leaders.addedTo(times.addedTo(traces.addedTo(withOutage)));
-      findings.accept(withChoice(withObservations(assuming)));
+      findings.accept(withChoice(withObservations(merged.addedTo(assuming))));
     }
     return findings.toList();
   }

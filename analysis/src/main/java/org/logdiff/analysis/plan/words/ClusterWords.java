@@ -308,7 +308,7 @@ record ClusterWords(Subject subject) {
             "Check that the files of " + subject.broker() + " were copied completely")
         .sayIf(
             subject.has(SEGMENT_MAY_BE_REPLACED),
-            "On a running broker, the log cleaner can replace a segment between the copies of its log and its indexes. Go on only if logdiff check finds the fault again in a new copy, or in the broker's own log dir.")
+            "On a running broker, the log cleaner can replace or merge segments while their files are copied. Copy the files again, and repeat the logdiff command that gave this plan. Go on only if that command finds the same fault at the same offsets.")
         .say(
             "If these are copies, compare the names and sizes of the files"
                 + ofPartitions()

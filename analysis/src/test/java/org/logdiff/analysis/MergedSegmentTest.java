@@ -1,0 +1,62 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
+
+/** The cleaner of broker 3 merges its second segment into the first, which was already copied. */
+class MergedSegmentTest {
+  private static final String SKIPPED_TOMBSTONE =
+      "x=1 | x=2 | k=1 | roll | pass 1 2 3 | k=- | roll | b=1 | pass 1 2 | lacks 3 1";
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTombstoneBetweenTwoSegmentsIsDoubtedOnlyIfTheBrokerMayHaveRun(boolean mayHaveRun) {
+    PartitionReport report = compare(SKIPPED_TOMBSTONE, mayHaveRun);
+    assertEquals(List.of("lost-tombstone on kafka3 at 3"), ComparedHistory.findings(report));
+    assertEquals(mayHaveRun, isDoubted(report.findings().get(0)));
+  }
+
+  @Test
+  void aTombstoneThatNoReplicaHasIsNotDoubted() {
+    String history = "k=1 x=1 | roll | kill 3 | k=- | roll | b=1 | clean 1 2 | back 3 | roll | c=1";
+    assertEquals(
+        List.of(false),
+        compare(history, true).findings().stream().map(MergedSegmentTest::isDoubted).toList());
+  }
+
+  private static boolean isDoubted(Finding finding) {
+    return finding.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT);
+  }
+
+  private static PartitionReport compare(String history, boolean mayHaveRun) {
+    return ComparedHistory.report(
+        History.history(history).replay(),
+        logDirs -> {
+          Path third = logDirs.get(2);
+          // The broker deletes the producer snapshot together with the merged segment.
+          Files.deleteIfExists(third.resolve("foo-0/00000000000000000003.snapshot"));
+          Files.writeString(
+              third.resolve(OffsetCheckpoint.Kind.CLEANER.fileName()), "0\n1\nfoo 0 4\n");
+          if (mayHaveRun) {
+            Files.delete(third.resolve(CleanShutdownMarker.FILE_NAME));
+            // A checkpoint that was just written would count as a sign that logdiff reads in place.
+            Files.setLastModifiedTime(
+                third.resolve(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()),
+                FileTime.fromMillis(0));
+          }
+        });
+  }
+}
