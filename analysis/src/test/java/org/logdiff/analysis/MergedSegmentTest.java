@@ -24,24 +24,34 @@ class MergedSegmentTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aTombstoneBetweenTwoSegmentsIsDoubtedOnlyIfTheBrokerMayHaveRun(boolean mayHaveRun) {
-    PartitionReport report = compare(SKIPPED_TOMBSTONE, mayHaveRun);
+    PartitionReport report = compare(SKIPPED_TOMBSTONE, 4, mayHaveRun);
     assertEquals(List.of("lost-tombstone on kafka3 at 3"), ComparedHistory.findings(report));
     assertEquals(mayHaveRun, isDoubted(report.findings().get(0)));
   }
 
   @Test
   void aTombstoneThatNoReplicaHasIsNotDoubted() {
-    String history = "k=1 x=1 | roll | kill 3 | k=- | roll | b=1 | clean 1 2 | back 3 | roll | c=1";
+    String history = "k=1 x=1 | rollnext 3 | kill 3 | k=- | roll | b=1 | clean 1 2 | back 3 | c=1";
     assertEquals(
         List.of(false),
-        compare(history, true).findings().stream().map(MergedSegmentTest::isDoubted).toList());
+        compare(history, 3, true).findings().stream().map(MergedSegmentTest::isDoubted).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLossWithinASegmentIsDoubtedOnlyIfTheCleanerHasPassedTheCopy(boolean hasPassed) {
+    String history =
+        "k=1 x=1 | kill 3 | k=- | roll | b=1 | clean 1 | back 3 from 1 | roll | c=1 | d=1";
+    PartitionReport report = compare(history, hasPassed ? 6 : 3, true);
+    assertEquals(List.of("lost-tombstone on kafka3 at 2"), ComparedHistory.findings(report));
+    assertEquals(hasPassed, isDoubted(report.findings().get(0)));
   }
 
   private static boolean isDoubted(Finding finding) {
     return finding.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT);
   }
 
-  private static PartitionReport compare(String history, boolean mayHaveRun) {
+  private static PartitionReport compare(String history, long cleanedTo, boolean mayHaveRun) {
     return ComparedHistory.report(
         History.history(history).replay(),
         logDirs -> {
@@ -49,7 +59,8 @@ class MergedSegmentTest {
           // The broker deletes the producer snapshot together with the merged segment.
           Files.deleteIfExists(third.resolve("foo-0/00000000000000000003.snapshot"));
           Files.writeString(
-              third.resolve(OffsetCheckpoint.Kind.CLEANER.fileName()), "0\n1\nfoo 0 4\n");
+              third.resolve(OffsetCheckpoint.Kind.CLEANER.fileName()),
+              "0\n1\nfoo 0 " + cleanedTo + "\n");
           if (mayHaveRun) {
             Files.delete(third.resolve(CleanShutdownMarker.FILE_NAME));
             // A checkpoint that was just written would count as a sign that logdiff reads in place.

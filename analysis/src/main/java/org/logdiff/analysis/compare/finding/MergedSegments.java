@@ -28,7 +28,7 @@ final class MergedSegments {
     for (Replica replica : replicas) {
       if (replica.name().equals(loss.replica())
           && loss.offset() != null
-          && mayBeInMergedSegment(replica, loss.offset())
+          && copyingMayExplain(replica, loss.offset())
           && isOnAnotherReplica(loss)) {
         return ReplacedSegmentDoubt.addedTo(loss);
       }
@@ -36,9 +36,14 @@ final class MergedSegments {
     return loss;
   }
 
-  private static boolean mayBeInMergedSegment(Replica replica, long offset) throws IOException {
+  /**
+   * If the cleaner has passed the copy's last segment, a record beyond the copy's end can also have
+   * superseded the missing one, which then need not lie between two segments.
+   */
+  private static boolean copyingMayExplain(Replica replica, long offset) throws IOException {
     Segment before = replica.segments().get(replica.segmentOf(offset));
-    return Copying.mayHaveOverlappedCleaning(replica, before, false) && LogEnd.of(before) <= offset;
+    return Copying.mayHaveOverlappedCleaning(replica, before, false)
+        && (Copying.mayExplainCleanerOffset(replica) || LogEnd.of(before) <= offset);
   }
 
   /** The offset of a tombstone or marker that no replica has any more is only an inference. */

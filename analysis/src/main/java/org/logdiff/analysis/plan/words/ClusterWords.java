@@ -308,7 +308,7 @@ record ClusterWords(Subject subject) {
             "Check that the files of " + subject.broker() + " were copied completely")
         .sayIf(
             subject.has(SEGMENT_MAY_BE_REPLACED),
-            "On a running broker, the log cleaner can replace or merge segments while their files are copied. Copy the files again, and repeat the logdiff command that gave this plan. Go on only if that command finds the same fault at the same offsets.")
+            "On a running broker, the log cleaner can replace or merge segments while their files are copied. Keep this copy, take a new one, and repeat the logdiff command that gave this plan. Go on only if that command reports a fault at these offsets again. If it then blames other brokers for these offsets, do not rebuild those brokers: the cleaner may have removed evidence that only this copy has.")
         .say(
             "If these are copies, compare the names and sizes of the files"
                 + ofPartitions()
