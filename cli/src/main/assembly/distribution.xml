@@ -16,6 +16,7 @@
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>samples/README.md</include>
+        <include>verification/README.md</include>
         <!-- One for each kind of loss, and those of the manual's examples (ShippedSamplesTest). -->
         <include>samples/captured/behind/**</include>
         <include>samples/captured/healthy-after-outage/**</include>

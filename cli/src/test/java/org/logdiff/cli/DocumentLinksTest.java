@@ -42,7 +42,7 @@ class DocumentLinksTest {
 
   static List<Path> documents() throws IOException {
     List<Path> documents = new ArrayList<>();
-    for (Path folder : List.of(Path.of(""), Path.of("samples"))) {
+    for (Path folder : List.of(Path.of(""), Path.of("samples"), Path.of("verification"))) {
       try (Stream<Path> files = Files.list(folder)) {
         files.filter(DocumentLinksTest::isDocument).forEach(documents::add);
       }
