@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
 
 /** What the program of {@code explain --produce-program} puts back, and what it leaves alone. */
@@ -121,10 +123,53 @@ class ProduceProgramTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"foo,__consumer_offsets,internal topic", "value,other,line 1", "[]},[,line 1"})
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          foo | __consumer_offsets | internal topic
+          "value" | "other" | lacks the field "value"
+          "1" | 100 | the field "value" of line 1
+          "1" | {"base64":"?"} | not valid base64
+          "offset":0 | "offset":"x" | the field "offset" of line 1
+          [] | {} | the field "headers" of line 1
+          [] | [{"value":null}] | a header in line 1
+          []} | [ | not a whole JSON object
+          {"topic" | [{"topic" | JSON array
+          """)
   void anUnfitFileIsRefused(String old, String changed, String reason) throws IOException {
-    Path file = edited(file("0 a 1"), old, changed);
+    assertRefused(edited(file("0 a 1"), old, changed), reason);
+  }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", " ", ",", "\uFEFF"})
+  void twoRecordsOnOneLineAreRefused(String between) throws IOException {
+    List<String> lines = Files.readAllLines(file("0 a 1", "1 b 2", "2 c 3"));
+    Path joined =
+        Files.writeString(file(), lines.get(0) + "\n" + lines.get(1) + between + lines.get(2));
+
+    assertRefused(joined, "line 2 of " + joined + " goes on after its first record");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16,UTF-16", "UTF-16LE,UTF-16", "ISO-8859-1,line 2"})
+  void anotherEncodingIsNamed(String encoding, String reason) throws IOException {
+    Path file = file("0 a 1", "1 b größe");
+    Files.writeString(file, Files.readString(file), Charset.forName(encoding));
+
+    assertRefused(file, reason);
+    assertRefused(file, "Save the file as UTF-8");
+  }
+
+  @Test
+  void byteOrderMarksAndLongLinesAreRead() throws Exception {
+    String large = "x".repeat(100_000);
+    Path file = edited(file("0 a 1", "1 b " + large), "{\"topic", "\uFEFF{\"topic");
+
+    assertEquals(List.of("a=1", "b=" + large), produce(file, null, COMPACTED));
+  }
+
+  private void assertRefused(Path file, String reason) {
     String message =
         assertThrows(InvocationTargetException.class, () -> produce(file, null, COMPACTED))
             .getCause()
