@@ -48,6 +48,7 @@ public final class NotedHistory {
   private final Map<Integer, RegisterBrokerRecord> brokers = new TreeMap<>();
   private final Map<String, ConfigRecord> configs = new TreeMap<>();
   private final String topic;
+  private final String policy;
   private final long trimmedAtMs;
   private long offset;
   private long lastMs;
@@ -66,7 +67,13 @@ public final class NotedHistory {
    */
   private NotedHistory(
       History history, List<ControllerNote> notes, long trimmedAtMs, long untilMs) {
+    this(history, "compact", notes, trimmedAtMs, untilMs);
+  }
+
+  private NotedHistory(
+      History history, String policy, List<ControllerNote> notes, long trimmedAtMs, long untilMs) {
     topic = history.topic();
+    this.policy = policy;
     this.trimmedAtMs = trimmedAtMs;
     for (ControllerNote note : notes) {
       if (note instanceof BrokerRegistered registered) {
@@ -122,6 +129,13 @@ public final class NotedHistory {
         Files.write(logDirs.get(0).resolve(file.getKey()), file.getValue());
       }
     };
+  }
+
+  /** The whole log for notes that no model has taken down, up to a NoOpRecord of now. */
+  static NotedHistory of(History settings, String policy, List<ControllerNote> notes, long nowMs) {
+    NotedHistory noted = new NotedHistory(settings, policy, notes, Long.MIN_VALUE, Long.MAX_VALUE);
+    noted.write(nowMs, new NoOpRecord(), 0);
+    return noted;
   }
 
   /**
@@ -228,7 +242,7 @@ public final class NotedHistory {
 
   private void create(History history, PartitionState state) {
     write(state.atMs(), topicRecord(), 0);
-    configure(state.atMs(), "cleanup.policy", "compact");
+    configure(state.atMs(), "cleanup.policy", policy);
     if (!history.events().contains(new Event.UsePropertiesFiles())) {
       configure(
           state.atMs(), "delete.retention.ms", Long.toString(history.config().deleteRetentionMs()));

@@ -62,11 +62,11 @@ final class LogDirWriter {
     return new OffsetCheckpointFile(logDir.resolve(name).toFile(), failures);
   }
 
-  private void checkpoint(String name, Map<TopicPartition, Long> offsets) throws IOException {
+  void checkpoint(String name, Map<TopicPartition, Long> offsets) throws IOException {
     file(name).write(offsets);
   }
 
-  private void writeMetaProperties(int nodeId) throws IOException {
+  void writeMetaProperties(int nodeId) throws IOException {
     Properties properties =
         new MetaProperties.Builder()
             .setVersion(MetaPropertiesVersion.V1)
@@ -79,7 +79,7 @@ final class LogDirWriter {
         properties, logDir.resolve("meta.properties").toString(), false);
   }
 
-  private void writeCleanShutdown() throws IOException {
+  void writeCleanShutdown() throws IOException {
     try {
       new CleanShutdownFileHandler(logDir.toString()).write(BROKER_EPOCH);
     } catch (IOException e) {

@@ -1,0 +1,31 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.OneFaultCampaign.Count;
+import org.logdiff.analysis.OneFaultCampaign.Fault;
+import org.logdiff.samples.Effort;
+
+/**
+ * After one fault of one replica, and any further traffic and compaction, the verdict is green only
+ * if Kafka serves the same from every replica, and no sound replica is certainly wrong.
+ */
+class OneFaultLawTest {
+  private static void holdsFor(Stream<Fault> drawn) {
+    List<Fault> faults = drawn.toList();
+    OneFaultCampaign campaign =
+        new OneFaultCampaign(faults, LongStream.range(0, (long) faults.size() * Effort.of(8, 100)));
+    assertEquals(List.of(), campaign.violations());
+    assertFalse(campaign.of(Count.DIFFERENT).isEmpty());
+  }
+
+  @Test
+  void aMissedTombstoneOrMarkerOrNoFault() {
+    holdsFor(Stream.concat(Fault.races(), Stream.of(Fault.NONE)));
+  }
+}
