@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -268,6 +270,34 @@ class StartAccountTest {
     assertEquals("not-safe", before.path("answer").asText());
     carryOut(before, "save-discarded-directories", logDir);
     assertEquals("safe", answer("start", logDir));
+  }
+
+  @Test
+  void theDeletedTopicOfABrokerThatMayRunIsOnlyCopied() throws Exception {
+    Path source = Path.of("samples", "quorums", "4.4", "deleted-topic", "kafka1");
+    Path logDir = folder.resolve("kafka1");
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.filter(each -> !each.endsWith(".kafka_cleanshutdown")).toList()) {
+        Files.copy(file, logDir.resolve(source.relativize(file).toString()));
+      }
+    }
+    // The sample's metadata log ends with the broker's shutdown, from offset 77 on.
+    Path metadata = logDir.resolve("__cluster_metadata-0/" + base(0) + ".log");
+    ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(metadata));
+    int end = 0;
+    while (log.getLong(end) < 77) {
+      end += 12 + log.getInt(end + 8);
+    }
+    Files.write(metadata, Arrays.copyOf(log.array(), end));
+    for (JsonNode mayRun :
+        List.of(
+            JsonRun.of("start", logDir),
+            JsonRun.of("start", logDir, "--brokers-were", "running"))) {
+      String plan = mayRun.path("plan").toString();
+      assertTrue(plan.contains(" cp -a ") && !plan.contains(" mv "), plan);
+    }
+    String down = JsonRun.of("start", logDir, "--brokers-were", "down").toString();
+    assertTrue(down.contains(" mv ") && down.contains("broker-stopped"), down);
   }
 
   @Test

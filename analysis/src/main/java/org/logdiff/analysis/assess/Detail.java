@@ -218,6 +218,8 @@ public record Detail(
     END_LOST_ON_ALL,
     /** The finding holds only if the brokers were down, and the files do not show that. */
     MAY_BE_OF_RUNNING_COPY,
+    /** Of a finding about {@code -delete} directories: their broker is known to be down. */
+    BROKER_IS_DOWN,
     /** A running broker may have created or renamed the file after its directory was listed. */
     MAY_HAVE_ESCAPED_COPY,
     /** The log cleaner may have replaced or merged the segment while its files were copied. */

@@ -294,7 +294,12 @@ final class FindingActions {
       if (replica == null || isReplaced(replica, type)) {
         return;
       }
-      actions.add(type, replica, one).of(filesOf(type, finding));
+      actions
+          .add(type, replica, one)
+          .of(filesOf(type, finding))
+          .requiring(
+              Precondition.BROKER_STOPPED,
+              type == SAVE_DISCARDED_DIRECTORIES && finding.detail().has(Fact.BROKER_IS_DOWN));
       if (type.preconditions().contains(Precondition.BROKER_STOPPED)) {
         actions.add(START_BROKER, replica, one);
       }

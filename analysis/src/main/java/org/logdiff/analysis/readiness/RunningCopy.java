@@ -65,12 +65,20 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
             || (needsCrash(finding)
                 && !copy.wasRunning()
                 && (copy.mayStillRun() || copy.runsAgain()));
+    if (isConditional) {
+      return Optional.of(
+          finding
+              .withSummary("if the brokers are down: " + finding.summary())
+              .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true)));
+    }
     return Optional.of(
-        isConditional
-            ? finding
-                .withSummary("if the brokers are down: " + finding.summary())
-                .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true))
+        hazard != null && hazard.concernsPendingDeletion() && isDown()
+            ? finding.withDetail(finding.detail().with(Detail.Fact.BROKER_IS_DOWN, true))
             : finding);
+  }
+
+  private boolean isDown() {
+    return !copy.wasRunning() && copy.presence() == BrokerCopy.Presence.DOWN;
   }
 
   /**

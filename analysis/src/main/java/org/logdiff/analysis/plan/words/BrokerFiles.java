@@ -30,7 +30,7 @@ final class BrokerFiles {
   static final String BEFORE_START =
       "Give the other nodes' log dirs after --beside. Unless it exits with status 0, follow its plan before you start that broker.";
 
-  /** The folders that {@link #saveDeleted} has made. */
+  /** The folders that {@link #moveDeleted} and {@link #copyDeleted} have made. */
   static final String SAVED_DELETED = "\"${BACKUP_DIR:?}\"/deleted.*";
 
   private BrokerFiles() {}
@@ -78,8 +78,12 @@ final class BrokerFiles {
   }
 
   /** Moves {@code -delete} directories into one of {@link #SAVED_DELETED}. */
-  static List<Command> saveDeleted(List<String> directories) {
+  static List<Command> moveDeleted(List<String> directories) {
     return toBackup("mv", "deleted", directories);
+  }
+
+  static List<Command> copyDeleted(List<String> directories) {
+    return toBackup("cp -a", "deleted", directories);
   }
 
   /**

@@ -140,12 +140,7 @@ record FileWords(Subject subject) {
                   BrokerFiles.copy(subject.directories()))
               .build();
       case RESTORE_DELETED_SEGMENTS -> restoreDeletedSegments();
-      case SAVE_DISCARDED_DIRECTORIES ->
-          new AdviceBuilder("If the deletion was not meant, save the directories on " + broker)
-              .say(
-                  "While the broker is stopped, move the directories that the finding lists out of the log dir, because the start erases them. If it is running, copy them instead: it takes the log dir offline when it cannot find their files. logdiff export reads their records from the new folder, and prints the steps that bring the topics back. If the deletion was meant, give the finding's fingerprint to --known instead.",
-                  BrokerFiles.saveDeleted(subject.files()))
-              .build();
+      case SAVE_DISCARDED_DIRECTORIES -> saveDiscardedDirectories();
       case RECREATE_TOPICS -> new RecreateWords(subject).advice();
       case SALVAGE ->
           subject
@@ -204,6 +199,35 @@ record FileWords(Subject subject) {
               .risk(
                   "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
     };
+  }
+
+  /**
+   * A running broker takes its log dir offline if a file that it is about to erase has gone ({@code
+   * LogManager.deleteLogs}, Kafka 3.9.1 and 4.4.0). So only a broker that is down gets a move.
+   */
+  private Advice saveDiscardedDirectories() {
+    String broker = subject.broker();
+    AdviceBuilder advice =
+        subject.stopped("If the deletion was not meant, save the directories on " + broker);
+    if (subject.action().preconditions().contains(BROKER_STOPPED)) {
+      advice.say(
+          "Its start erases the -delete directories, so move them out of the log dir.",
+          BrokerFiles.moveDeleted(subject.files()));
+    } else {
+      advice
+          .say(
+              "A running broker erases the -delete directories a minute after the deletion, so copy them at once.",
+              BrokerFiles.copyDeleted(subject.files()))
+          .say(
+              "The copy keeps the records. If "
+                  + broker
+                  + " is down, check its start without this finding.",
+              BrokerFiles.simulateStartWithout(subject.findings(), "saved-directories"));
+    }
+    return advice
+        .say("If the deletion was meant, give the finding's fingerprint to --known.")
+        .risk(
+            "Never move these directories while their broker runs. It would take the whole log dir offline, and shut down if it has no other.");
   }
 
   private static boolean isDamagedElsewhere(Target target) {
