@@ -36,6 +36,11 @@ final class PlanFollower {
   private final Cluster cluster;
   private final Operator operator;
 
+  /** Of the present step: whether the operator has done any of it, and has left any of it out. */
+  private boolean hasActed;
+
+  private boolean hasSkipped;
+
   PlanFollower(Scene scene, Operator operator) {
     this.scene = scene;
     this.operator = operator;
@@ -46,7 +51,12 @@ final class PlanFollower {
     for (Step step : steps) {
       if (!operator.isDone(step)) {
         scene.terminal.note("step: " + step.title());
+        hasActed = false;
+        hasSkipped = false;
         follow(step);
+        if (hasActed && !hasSkipped && scene.carriedOut.add(step.type())) {
+          scene.terminal.note("has carried out " + step.type());
+        }
         operator.markDone(step);
       }
     }
@@ -77,6 +87,7 @@ final class PlanFollower {
     if (byHand != null) {
       scene.terminal.note("does that by hand");
       byHand.run();
+      hasActed = true;
       operator.forgetAnswers();
     }
     decideFirst(step);
@@ -120,6 +131,7 @@ final class PlanFollower {
 
   private void carryOut(Step step, Step.Operation operation) throws Exception {
     List<Server> brokers = brokersOf(step, operation.nodes());
+    hasActed |= operation.type().startsWith("start") && !cluster.running().containsAll(brokers);
     switch (operation.type()) {
       case "keep-stopped" -> operator.keptStopped.addAll(brokers);
       case "stop" -> stop(brokers);
@@ -253,6 +265,7 @@ final class PlanFollower {
       operator.afterNextStart(() -> runOnce(command, Map.of()));
     } else if (command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty()) {
       scene.terminal.note("no broker runs for: " + command);
+      hasSkipped = true;
       scene.expect(
           command.contains("--describe") || step.type().equals("turn-retention-off"),
           "the plan needs a running broker, and has not said to start one: " + step.title());
@@ -404,6 +417,7 @@ final class PlanFollower {
             : printed;
     operator.forgetAnswers();
     Terminal.Result result = scene.terminal.run(command, variables);
+    hasActed = true;
     // The exit statuses 1 and 3 of logdiff are verdicts, but those of its scripts are failures.
     if (result.status() != 0
         && (result.answers().isEmpty() || command.startsWith("bash ") || result.status() == 2)) {

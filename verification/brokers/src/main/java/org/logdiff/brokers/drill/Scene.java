@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
 
 /** What the mishaps and the operator of one drill share. */
@@ -27,6 +28,9 @@ final class Scene {
 
   /** By the id of an action: what the operator does if, and only if, a plan has that action. */
   final Map<String, Act> byHand = new HashMap<>();
+
+  /** The ids of the steps of which the operator has left nothing out. */
+  final Set<String> carriedOut = new TreeSet<>();
 
   /** Whether the disk fills during the next command that copies a salvaged directory. */
   boolean isNextCopyCut;
