@@ -62,6 +62,8 @@ scratch:
 repair:
   # Turns it on. An image with bash, Java 17 or later and Kafka's tools in /opt/kafka/bin, such as that of Strimzi's brokers.
   image: ""
+  # 1 starts the pod, and 0 stops it. If the status page's kubectl scale has started the pod, only kubectl scale stops it.
+  replicas: 0
   # As kafka.userSecret or kafka.propertiesSecret, for a user who may change the topics.
   userSecret: ""
   propertiesSecret: ""

@@ -30,6 +30,8 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
+      # .ci/install takes the API server of Kubernetes from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
       # As root, because some tests mount a directory or become another user. The runner's image has
       # Helm and Chromium, and .ci/run fails if a program is missing or a test is skipped.
       - run: >-

@@ -55,6 +55,22 @@ The argument is the value "kafka", and as "trust" the settings that name the CA'
 {{- if (.Values.repair).image }}{{ include "logdiff.name" . | trunc 45 | trimSuffix "-" }}-repair{{ end }}
 {{- end }}
 
+{{/*
+The status page cannot name the chart, so it starts the repair pod with kubectl scale. That command
+owns the field until it sets 0 again, and Helm 4 fails halfway if it applies another number
+meanwhile. So this is the number that the command has set, or else empty.
+*/}}
+{{- define "logdiff.scaledRepairPods" -}}
+{{- with include "logdiff.repairName" . }}
+  {{- $set := lookup "apps/v1" "StatefulSet" $.Release.Namespace . }}
+  {{- $isScaled := false }}
+  {{- range dig "metadata" "managedFields" list $set }}
+    {{- $isScaled = or $isScaled (eq (get . "subresource") "scale") }}
+  {{- end }}
+  {{- if and $isScaled $set.spec.replicas }}{{ $set.spec.replicas }}{{ end }}
+{{- end }}
+{{- end }}
+
 {{- define "logdiff.podSettings" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false

@@ -27,7 +27,7 @@ metadata:
   labels:
     {{- toYaml $labels | nindent 4 }}
 spec:
-  replicas: 0
+  replicas: {{ include "logdiff.scaledRepairPods" . | default $repair.replicas | default 0 }}
   serviceName: {{ $name }}
   selector:
     matchLabels:
