@@ -53,14 +53,10 @@ public final class PageOptions {
           "Write the keys that the topics' teams have to decide, as a CSV table for the script's --decisions.")
   private String decisionTable;
 
-  /**
-   * For the plan's script, which saves the values from other copies than the plan was made from.
-   */
   @Option(
       names = "--also-decided",
-      hidden = true,
       description =
-          "Have --disputed-keys write every key on which the logs differ, whatever the plan saves.")
+          "Have --disputed-keys write every key on which the logs differ, also in partitions for which this run's plan saves no keys. Use it when you compare a plan's backup.")
   private boolean isAlsoDecided;
 
   @Option(

@@ -56,7 +56,7 @@ final class OutlookWords {
             ? " Its first records may be of an earlier transaction, so the producer's next marker can give them the wrong outcome."
             : "")
         + (outlook.mayPrepareHaveFailed() && !outlook.isYoung()
-            ? " Its outcome is not known, because the append of the coordinator's Prepare entry may have failed. The same coordinator then aborts it unless the producer repeats its commit, but a new coordinator that has the entry carries it out."
+            ? " Its outcome is not known, because the append of the coordinator's Prepare entry may have failed. If the producer does not repeat its commit, this coordinator aborts the transaction. If a new coordinator takes over and has the entry, it writes the marker that the entry asks for."
             : "")
         + timeout(outlook)
         + pendingOffsets(outlook);

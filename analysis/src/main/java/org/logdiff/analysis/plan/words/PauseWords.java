@@ -44,7 +44,7 @@ record PauseWords(Subject subject) {
         .say(
             "Set both compaction lags."
                 + (hasLags
-                    ? " The new values end with the topic's present ones, so that a later comparison can restore them."
+                    ? " The last digits of each new value hold the lag that the topic has now. A later comparison reads those digits, and prints the command that restores the lags."
                     : "")
                 + " Raising delete.retention.ms is too late for tombstones that the cleaner has already marked for deletion.",
             byLags(partitions(), TOOLS::pauseCompaction))

@@ -102,7 +102,7 @@ public record SaveWords(Subject subject) {
             "Kafka Streams and Kafka Connect repeat a transaction that they had not committed, but a Flink job whose checkpoint had completed does not. The timeout also runs while the brokers are stopped. If it has passed, the abort follows seconds after their start.")
         .sayIf(
             isHeldUp,
-            "Do not prolong an outage for this step. If the brokers are needed at once, or the export fails without them, export right after they are back: aborted records stay in the log until compaction or retention removes them.")
+            "Do not prolong an outage for this step. If the brokers are needed at once, or the export fails without them, export right after they are back. Aborted records stay in the log until compaction or retention removes them.")
         .sayIf(
             subject.has(Provision.RESTORE_JOB_MEANWHILE),
             "If a running transaction is that of a stopped job that commits on a restore, as Flink does, restore the job from its latest checkpoint before the timeout.")

@@ -293,10 +293,10 @@ record TransactionWords(Subject subject) {
             "Ask the application's owner whether the saved records belong to a transaction that was committed. If the producer has no open record above the log start offset, either marker releases the consumers.")
         .sayIf(subject.has(Provision.MAY_BE_ONE_TRANSACTION), MAY_BE_HEALTHY)
         .say(
-            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and kill the producer first only if its old records in all partitions were aborted.")
+            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. If the old records were committed, let that transaction commit. Kill the producer first only if its old records in all partitions were aborted.")
         .sayIf(subject.has(Provision.KEEP_PRODUCER_RUNNING), ABORT_REACHES_OTHER_PARTITIONS)
         .say(
-            "If it runs none, commit the transaction if the records were committed, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
+            "If the producer runs no later transaction, write the marker yourself. If all the records were committed, write a COMMIT. If none or only some were committed, write an ABORT, because one marker ends all of them. Then have the committed ones sent again. logdiff explain open-on-all-replicas has both commands.")
         .sayIf(
             subject.has(Provision.KEEP_PRODUCER_RUNNING),
             "If the later transaction has ended in the meantime, write no marker. If its outcome is wrong for the old records, have the application's team correct them from the saved file.")
