@@ -164,7 +164,8 @@ final class HistoryCheck {
   }
 
   /**
-   * Row g: where nobody shows the key gone, the loss is told of the replica with the older value.
+   * Row "older value": where nobody shows the key gone, the loss is told of the replica with the
+   * older value.
    */
   private static boolean isOtherReadingOfKey(Loss loss, Finding finding) {
     return finding.kind() == FindingKind.UNEXPLAINED_LOSS

@@ -5,8 +5,8 @@ import static org.logdiff.analysis.WrittenHistoriesTest.finds;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row r of table 5.2: replica 1 has no data any more of a transaction that it takes for open, since
- * that lies below its log start.
+ * Row "ended but open" of table 5.2: replica 1 has no data any more of a transaction that it takes
+ * for open, since that lies below its log start.
  */
 class InheritedLossesTest {
   private static final String OPEN = "replicas 3 | p3: begin | p3: k2=v0 | [k1=v1 k1=v2 k3=v3] | ";

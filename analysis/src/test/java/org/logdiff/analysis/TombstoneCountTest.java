@@ -30,7 +30,10 @@ import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
-/** Law C: each missed tombstone had an offset of its own. No history here has a metadata log. */
+/**
+ * The counting law: each missed tombstone had an offset of its own. No history here has a metadata
+ * log.
+ */
 class TombstoneCountTest {
   private static final String RESTARTS =
       " | r=1 | away 2 | back 2 | s=1 | away 1 | back 1 | t=1 | away 3 | back 3 | u=1 | leader 2";

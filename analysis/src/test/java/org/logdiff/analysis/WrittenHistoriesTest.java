@@ -20,13 +20,14 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
- * Histories that random ones have found and that the tables once got wrong. The letter is the row
- * of docs/internals/semantics.md that decides; the model agrees with what is expected.
+ * Histories that random ones have found and that the tables once got wrong. A name begins with the
+ * row or the section of docs/internals/semantics.md that decides; the model agrees with what is
+ * expected.
  */
 class WrittenHistoriesTest {
 
   @Test
-  void section6_aTombstoneMayLieWhereAMarkerIsOnlyTakenToHaveBeen() {
+  void locating_aTombstoneMayLieWhereAMarkerIsOnlyTakenToHaveBeen() {
     finds(
         """
         replicas 3 | p2: protocol 1 | [k2=v0 k0=- k2=v2] | p1: begin | p1: [k0=v3 k0=v4] | cut 2
@@ -44,7 +45,7 @@ class WrittenHistoriesTest {
    * but nobody knows how the leaders were elected since, and so whether there was a tombstone.
    */
   @Test
-  void section6_aMarkerMayHaveBeenWhereATombstoneIsInDoubt() {
+  void locating_aMarkerMayHaveBeenWhereATombstoneIsInDoubt() {
     List<Finding> findings =
         finds(
             """
@@ -59,7 +60,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void cPrime_aHiddenRecordLiesBelowTheLostEnd() {
+  void supersededByAborted_aHiddenRecordLiesBelowTheLostEnd() {
     finds(
         """
         replicas 3 | p1: protocol 1 | p2: protocol 1 | p3: protocol 1 | p3: k3=v4 | p2: begin
@@ -72,7 +73,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_theIndexShowsThatACommittedTombstoneWasTakenForAborted() {
+  void locating_theIndexShowsThatACommittedTombstoneWasTakenForAborted() {
     finds(
         """
         replicas 3 | k6=v3 | p2: begin | p2: k6=- | kill 1 | p2: commit | roll 3 | pass 3
@@ -83,7 +84,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_anIndexEntryOfAnEarlierTransactionShowsNothing() {
+  void locating_anIndexEntryOfAnEarlierTransactionShowsNothing() {
     finds(
         """
         replicas 3 | p2: begin | p2: k5=- | p3: begin | [k5=v4 k2=v5] | kill 2 | p1: commit
@@ -97,7 +98,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void g_anAbortedTombstoneMayHaveMisledTheCleaner() {
+  void olderValue_anAbortedTombstoneMayHaveMisledTheCleaner() {
     finds(
         """
         replicas 3 | p3: begin | p3: k3=v23 | p3: commit | p3: begin | p3: k3=- | cut 2
@@ -108,7 +109,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_eachFurtherReplicaThatMissedAnEndIsAFault() {
+  void unprovenOutcome_eachFurtherReplicaThatMissedAnEndIsAFault() {
     finds(
         """
         replicas 3 | p1: protocol 1 | cut 1 | p1: begin | p1: [k2=v23 k3=v24 k7=-]
@@ -121,7 +122,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_oneLostEndExplainsAllPartsBeforeIt() {
+  void unprovenOutcome_oneLostEndExplainsAllPartsBeforeIt() {
     finds(
         new OperatorStatement(true, Optional.empty()),
         """
@@ -135,7 +136,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_theLostEndMayLieBehindLaterParts() {
+  void unprovenOutcome_theLostEndMayLieBehindLaterParts() {
     finds(
         """
         replicas 3 | p1: protocol 1 | p2: protocol 1 | away 2 | p1: begin
@@ -148,7 +149,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void l_aLogStartHealsWhatTheReplicaItselfHolds() {
+  void beyondLogEnd_aLogStartHealsWhatTheReplicaItselfHolds() {
     finds(
         """
         replicas 3 | cut 3 | p1: begin | p1: k1=- | p2: [k0=- k1=v3 k2=v4] | away 1 | p1: k1=v5
@@ -159,7 +160,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_theSameTombstoneIsLostWhoeverIsTheWitness() {
+  void unprovenOutcome_theSameTombstoneIsLostWhoeverIsTheWitness() {
     finds(
         """
         replicas 3 | k5=v2 | kill 2 | p2: begin | p2: k2=v3 | kill 1 | roll 3
@@ -173,7 +174,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_outcomesThatMeetInAKeyAreTriedTogether() {
+  void unprovenOutcome_outcomesThatMeetInAKeyAreTriedTogether() {
     finds(
         """
         replicas 3 | p3: protocol 1 | p1: begin | p3: begin | p1: commit | [k1=v18 k6=- k1=v20]
@@ -187,7 +188,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_aValueCannotGoWithoutAPlaceForItsTombstone() {
+  void unprovenOutcome_aValueCannotGoWithoutAPlaceForItsTombstone() {
     finds(
         """
         replicas 3 | p3: begin | k5=v4 | kill 1 | p1: commit | p2: commit | p3: abort
@@ -199,7 +200,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void k_aRebuiltReplicaMayHaveCopiedAHalfCleanedAbort() {
+  void endGone_aRebuiltReplicaMayHaveCopiedAHalfCleanedAbort() {
     finds(
         """
         replicas 3 | p2: protocol 1 | p2: begin | p2: k3=v18 | cut 3 | p2: [k1=- k5=v21]
@@ -209,7 +210,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void k_norDoesItShowInTheLeaderEpochs() {
+  void endGone_norDoesItShowInTheLeaderEpochs() {
     finds(
         """
         replicas 3 | p3: protocol 1 | p3: begin | p3: [k0=- k0=v22 k0=-] | cut 1 | p3: commit
@@ -221,7 +222,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_theTombstoneItselfMayBeOfAnOpenOutcome() {
+  void unprovenOutcome_theTombstoneItselfMayBeOfAnOpenOutcome() {
     finds(
         """
         replicas 3 | p3: begin | p3: k2=v1 | away 3 | p3: commit | p2: commit | p3: begin
@@ -234,7 +235,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_aLostCommitByKeysMayBeALostTombstone() {
+  void unprovenOutcome_aLostCommitByKeysMayBeALostTombstone() {
     finds(
         """
         replicas 3 | p3: begin | p1: begin | p1: commit | p3: commit | p1: begin
@@ -246,7 +247,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_aTieLeavesBothReadings() {
+  void unprovenOutcome_aTieLeavesBothReadings() {
     finds(
         """
         replicas 3 | p1: protocol 1 | p1: begin | p1: k0=v0 | cut 1 | [k0=v1 k0=-] | kill 3
@@ -257,7 +258,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_keysThatContradictThemselvesDecideNothing() {
+  void unprovenOutcome_keysThatContradictThemselvesDecideNothing() {
     finds(
         """
         replicas 3 | k1=v4 | p3: begin | cut 3 | p1: abort | p3: k1=- | kill 1 | p3: commit
@@ -270,7 +271,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_aMarkerThatIsStillToComeCountsAsOnesOwn() {
+  void unprovenOutcome_aMarkerThatIsStillToComeCountsAsOnesOwn() {
     finds(
         """
         replicas 3 | k1=v1 | p3: begin | p3: k1=- | kill 1 | p1: begin | p1: [k1=v26 k1=-]
@@ -281,7 +282,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void c_aTombstoneOfUnprovenOutcomeIsNotTheOnlyCandidate() {
+  void tombstoneElsewhere_aTombstoneOfUnprovenOutcomeIsNotTheOnlyCandidate() {
     finds(
         onlyAway("1", "2"),
         """
@@ -296,7 +297,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void c_aProvenTombstoneBelowAnUnprovenOneIsObserved() {
+  void tombstoneElsewhere_aProvenTombstoneBelowAnUnprovenOneIsObserved() {
     finds(
         """
         replicas 3 | p3: [k1=v18 k5=v19] | p3: commit | cut 2 | p1: [k5=- k1=-] | p2: begin
@@ -310,7 +311,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void d_thePlaceOfATombstoneIsNotAllThatIsOpen() {
+  void keyGoneElsewhere_thePlaceOfATombstoneIsNotAllThatIsOpen() {
     List<Finding> findings =
         finds(
             """
@@ -327,7 +328,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void d_theCleanerElsewhereMayHaveMissedAnAbort() {
+  void keyGoneElsewhere_theCleanerElsewhereMayHaveMissedAnAbort() {
     finds(
         """
         replicas 3 | p2: begin | k6=v12 | p2: commit | p2: begin | p2: k6=- | kill 1 | roll
@@ -338,7 +339,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void d_anAbortThatIsGoneEverywhereMayHaveBeenMissed() {
+  void keyGoneElsewhere_anAbortThatIsGoneEverywhereMayHaveBeenMissed() {
     finds(
         """
         replicas 3 | p2: begin | [k7=- k3=v9] | p2: abort | p2: begin | p2: [k1=- k3=-] | kill 3
@@ -351,7 +352,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_aCopyOfOneThatMissedAnAbortLooksLikeAWitness() {
+  void unprovenOutcome_aCopyOfOneThatMissedAnAbortLooksLikeAWitness() {
     finds(
         """
         replicas 3 | p1: begin | kill 2 | kill 3 | back 3 from 1 | k3=v10 | back 2 from 3
@@ -365,7 +366,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void cPrime_sequencesRuleOutAHiddenRecord() {
+  void supersededByAborted_sequencesRuleOutAHiddenRecord() {
     finds(
         """
         replicas 3 | p3: protocol 1 | p2: begin | p3: begin | p3: k2=- | away 1 | k2=v41
@@ -377,7 +378,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_theOneThatHasTheDataLacksItsAbort() {
+  void unprovenOutcome_theOneThatHasTheDataLacksItsAbort() {
     finds(
         """
         replicas 3 | p3: protocol 1 | p3: abort | cut 1 | back 1 from 2 | [k2=- k1=v10]
@@ -389,7 +390,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_aRecordOfAnOpenOutcomeDoesNotBoundThePlace() {
+  void locating_aRecordOfAnOpenOutcomeDoesNotBoundThePlace() {
     finds(
         """
         replicas 3 | p2: protocol 1 | p3: protocol 1 | p3: commit | cut 1 | back 1 from 3
@@ -405,7 +406,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_theSnapshotShowsThatACommittedTombstoneWasReceived() {
+  void locating_theSnapshotShowsThatACommittedTombstoneWasReceived() {
     finds(
         """
         replicas 3 | p3: begin | p3: abort | [k6=v21 k0=-] | p3: begin | p3: [k6=- k1=- k3=v25]
@@ -417,7 +418,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_theAbortThatEndedItMayHaveBeenCleanedSince() {
+  void locating_theAbortThatEndedItMayHaveBeenCleanedSince() {
     finds(
         """
         replicas 3 | p2: begin | [k1=- =v2 k2=v3] | p2: k2=- | kill 2 | p2: commit | roll 1
@@ -430,7 +431,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_whereAnEndIsLostForCertainNoneIsLostForFree() {
+  void unprovenOutcome_whereAnEndIsLostForCertainNoneIsLostForFree() {
     finds(
         """
         replicas 3 | p2: protocol 1 | p2: begin | p2: k4=v0 | cut 2 | p1: k4=- | p3: k5=-
@@ -442,7 +443,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void f_anOlderRecordOnALateCopyProvesNothing() {
+  void unprovenOutcome_anOlderRecordOnALateCopyProvesNothing() {
     finds(
         """
         replicas 3 | p1: begin | p2: [k3=- k1=v3] | p2: commit | p1: fence | cut 3 | p3: abort
@@ -454,7 +455,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_anEmptiedMarkerMayHaveBeenTheAbort() {
+  void locating_anEmptiedMarkerMayHaveBeenTheAbort() {
     finds(
         """
         replicas 3 | cut 1 | back 1 from 3 | k4=v5 | p3: begin | p3: [k4=-]zstd | away 2
@@ -467,7 +468,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_theAbortMayOnlyBeLeftElsewhere() {
+  void locating_theAbortMayOnlyBeLeftElsewhere() {
     finds(
         """
         replicas 3 | p3: begin | away 1 | away 3 | p3: commit | p2: k4=v26 | back 3 from 2
@@ -480,7 +481,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void d_aCommitThatIsGoneEverywhereMayHaveBeenMissed() {
+  void keyGoneElsewhere_aCommitThatIsGoneEverywhereMayHaveBeenMissed() {
     finds(
         """
         replicas 3 | p2: begin | kill 1 | cut 3 | p1: k3=v9 | p3: abort | p2: k3=-
@@ -492,7 +493,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void section6_theIndexShowsACommitMissedOfWhichNoDataIsLeft() {
+  void locating_theIndexShowsACommitMissedOfWhichNoDataIsLeft() {
     finds(
         """
         replicas 3 | p1: protocol 1 | p2: begin | p2: abort | leader 3 | p1: begin | p1: k1=v18
@@ -505,7 +506,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void l_aLogStartTakesDataAwayButEndsNoTransaction() {
+  void beyondLogEnd_aLogStartTakesDataAwayButEndsNoTransaction() {
     finds(
         """
         replicas 3 | p2: begin | p2: k3=v0 | [k1=v5 k2=v6 k1=v7] | cut 2 | p2: abort | start 4
@@ -515,7 +516,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void l_aLogStartAboveTheEndOfTheOneThatIsBehindEmptiesIt() {
+  void beyondLogEnd_aLogStartAboveTheEndOfTheOneThatIsBehindEmptiesIt() {
     finds(
         """
         replicas 3 | p2: begin | p2: k3=v0 | [k1=v5 k2=v6 k1=v7] | cut 2 | p2: abort | p1: commit
@@ -524,7 +525,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void l_aLaterMarkerEndsATransactionOfWhichTheLogStartHasTakenTheData() {
+  void beyondLogEnd_aLaterMarkerEndsATransactionOfWhichTheLogStartHasTakenTheData() {
     finds(
         """
         replicas 3 | p2: begin | p2: k3=v0 | [k1=v5 k2=v6 k1=v7] | cut 2 | p2: abort | start 4
@@ -534,7 +535,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void l_theNextMarkerThatIsStillToComeWouldCommitWhatWasAborted() {
+  void beyondLogEnd_theNextMarkerThatIsStillToComeWouldCommitWhatWasAborted() {
     List<Finding> findings =
         finds(
             """
@@ -550,7 +551,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void l_orDeleteAKeyByATombstoneThatWasAborted() {
+  void beyondLogEnd_orDeleteAKeyByATombstoneThatWasAborted() {
     finds(
         """
         replicas 3 | p3: protocol 1 | k4=v0 | p3: begin | p3: k4=- | kill 2 | p3: abort
@@ -561,7 +562,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void d_aTombstoneThatIsThereIsObservedWhateverCameLater() {
+  void keyGoneElsewhere_aTombstoneThatIsThereIsObservedWhateverCameLater() {
     finds(
         """
         replicas 3 | p1: commit | [k0=v3 k1=v4 k1=-] | kill 3 | p3: k0=- | p2: begin | p3: commit
@@ -574,7 +575,7 @@ class WrittenHistoriesTest {
 
   /** Of the key at 1 nothing shows, unless one transaction committed and the other did not. */
   @Test
-  void f_aKeyInTwoTransactionsIsSeenAsConsumersSeeIt() {
+  void unprovenOutcome_aKeyInTwoTransactionsIsSeenAsConsumersSeeIt() {
     finds(
         """
         replicas 3 | p1: protocol 1 | p2: protocol 1 | p1: commit | p1: begin
@@ -589,7 +590,7 @@ class WrittenHistoriesTest {
 
   /** That a value went and an older one did not weighs more than an end that two have missed. */
   @Test
-  void f_anOlderValueSpeaksForAnAbortThatTwoReplicasMissed() {
+  void unprovenOutcome_anOlderValueSpeaksForAnAbortThatTwoReplicasMissed() {
     finds(
         """
         replicas 3 | p2: protocol 1 | away 2 | p3: begin | k2=v4 | p2: begin
@@ -604,7 +605,7 @@ class WrittenHistoriesTest {
 
   /** To lay it to an end that the third missed takes a record for granted that nobody has. */
   @Test
-  void f_whatNobodyHasSeenWeighsMoreThanAnEndThatTwoReplicasMissed() {
+  void unprovenOutcome_whatNobodyHasSeenWeighsMoreThanAnEndThatTwoReplicasMissed() {
     finds(
         """
         replicas 3 | p2: protocol 1 | away 2 | p3: begin | k2=v4 | p1: begin | p2: begin
@@ -620,7 +621,7 @@ class WrittenHistoriesTest {
 
   /** The value at 3 was deleted by the tombstone at 6, if its transaction was committed. */
   @Test
-  void f_aKeyThatRestsOnAnOutcomeInDoubtHasBothReadings() {
+  void unprovenOutcome_aKeyThatRestsOnAnOutcomeInDoubtHasBothReadings() {
     List<Finding> findings =
         finds(
             """
@@ -637,7 +638,7 @@ class WrittenHistoriesTest {
 
   /** Nothing is amiss with the key at 1 and 3 only if both its transactions were aborted. */
   @Test
-  void f_outcomesInDoubtAreReadTogether() {
+  void unprovenOutcome_outcomesInDoubtAreReadTogether() {
     List<Finding> findings =
         finds(
             """
@@ -657,7 +658,7 @@ class WrittenHistoriesTest {
 
   /** Its end is gone, but one replica that was away still has the record that misled another. */
   @Test
-  void d_anAbortThatIsGoneCanHaveMisledTheOneWithoutTheValue() {
+  void keyGoneElsewhere_anAbortThatIsGoneCanHaveMisledTheOneWithoutTheValue() {
     List<Finding> findings =
         finds(
             """
@@ -673,7 +674,7 @@ class WrittenHistoriesTest {
 
   /** The value at 0 of 2 is alive for want of a COMMIT, and the ABORT in its place is gone too. */
   @Test
-  void d_anAbortThatTookTheTombstoneMayBeRemovedSince() {
+  void keyGoneElsewhere_anAbortThatTookTheTombstoneMayBeRemovedSince() {
     List<Finding> findings =
         finds(
             """
@@ -691,7 +692,7 @@ class WrittenHistoriesTest {
 
   /** Either both committed, or the first lost an ABORT besides: the first explains as much. */
   @Test
-  void f_ofOutcomesThatExplainAsMuchTheMarkersOwnAreTaken() {
+  void unprovenOutcome_ofOutcomesThatExplainAsMuchTheMarkersOwnAreTaken() {
     finds(
         """
         replicas 3 | p2: protocol 1 | p1: begin | p2: commit | kill 1 | kill 2 | back 1 from 3
@@ -705,7 +706,7 @@ class WrittenHistoriesTest {
 
   /** What 2 lacks if the transaction was committed is the other reading of what 1 still needs. */
   @Test
-  void f_theOtherReadingMayBeAboutAnotherReplica() {
+  void unprovenOutcome_theOtherReadingMayBeAboutAnotherReplica() {
     List<Finding> findings =
         finds(
             """
@@ -725,7 +726,7 @@ class WrittenHistoriesTest {
    * The COMMIT that 1 took for the end of aborted data is emptied on the others, and gone there.
    */
   @Test
-  void d_theEndThatMisledACleanerMayBeRemovedSince() {
+  void keyGoneElsewhere_theEndThatMisledACleanerMayBeRemovedSince() {
     List<Finding> findings =
         finds(
             """
@@ -742,7 +743,7 @@ class WrittenHistoriesTest {
 
   /** Of the data, its ABORT and the COMMIT that misled 1 nothing is left but one emptied ABORT. */
   @Test
-  void d_oneAgainstTwoMayHaveBeenMisledByWhatIsGone() {
+  void keyGoneElsewhere_oneAgainstTwoMayHaveBeenMisledByWhatIsGone() {
     List<Finding> findings =
         finds(
             """
@@ -759,7 +760,7 @@ class WrittenHistoriesTest {
 
   /** That the COMMIT was missed is proven; that the tombstone was in its transaction is not. */
   @Test
-  void section6_besideAMissedCommitATombstoneMayBeMissedToo() {
+  void locating_besideAMissedCommitATombstoneMayBeMissedToo() {
     List<Finding> findings =
         finds(
             """
@@ -774,7 +775,7 @@ class WrittenHistoriesTest {
 
   /** 3 took the tombstone of another producer for committed, and shows deleted what is not. */
   @Test
-  void f_theOneThatLacksTheDataMayHaveBeenMisledByAnotherTransaction() {
+  void unprovenOutcome_theOneThatLacksTheDataMayHaveBeenMisledByAnotherTransaction() {
     List<Finding> findings =
         finds(
             """
@@ -795,7 +796,7 @@ class WrittenHistoriesTest {
 
   /** The data is gone with the next log start, and another ABORT has ended it since. */
   @Test
-  void section5_whatLiesBelowTheOthersLogStartIsNotTold() {
+  void comparedOffsets_whatLiesBelowTheOthersLogStartIsNotTold() {
     finds(
         """
         replicas 3 | p2: protocol 1 | p2: begin | p2: k0=v0 | away 1 | p2: abort | filler=v2
@@ -807,7 +808,7 @@ class WrittenHistoriesTest {
 
   /** 3 shows the value deleted only if its open transaction commits; 2 does in any case. */
   @Test
-  void d_whoShowsItGoneWhateverTheOutcomeSaysHowFarTheTombstoneCanLie() {
+  void keyGoneElsewhere_whoShowsItGoneWhateverTheOutcomeSaysHowFarTheTombstoneCanLie() {
     finds(
         onlyAway("1", "3"),
         """
@@ -821,7 +822,7 @@ class WrittenHistoriesTest {
   }
 
   @Test
-  void e_hadTheLaterValueBeenAbortedTheEarlierOnesTombstoneWasLost() {
+  void tombstoneNotFetched_hadTheLaterValueBeenAbortedTheEarlierOnesTombstoneWasLost() {
     List<Finding> findings =
         finds(
             """
@@ -837,7 +838,7 @@ class WrittenHistoriesTest {
 
   /** The transaction's first batch may have been aborted before; the lost end explains it too. */
   @Test
-  void j_anEndOfOpenKindExplainsTheEarlierPartOfTheSame() {
+  void onlyEmptyBatch_anEndOfOpenKindExplainsTheEarlierPartOfTheSame() {
     finds(
         """
         replicas 3 | p3: begin | p3: [k5=v5 k7=v6 k1=v7] | k3=v8 | [k4=v9 k3=v10] | p1: fence
@@ -850,7 +851,7 @@ class WrittenHistoriesTest {
 
   /** A fenced producer's epoch goes up under the older protocol too, after more than one end. */
   @Test
-  void l_anEpochBumpNeedNotJoinTransactionsOfTheOlderProtocol() {
+  void beyondLogEnd_anEpochBumpNeedNotJoinTransactionsOfTheOlderProtocol() {
     finds(
         """
         replicas 3 | p3: protocol 1 | p3: begin | p3: k6=v12 | cut 1 | kill 3 | rollnext
@@ -864,7 +865,7 @@ class WrittenHistoriesTest {
 
   /** But one end is not told as two. */
   @Test
-  void k_anEpochBumpMayJoinThemAsWell() {
+  void endGone_anEpochBumpMayJoinThemAsWell() {
     finds(
         new OperatorStatement(true, Optional.empty()),
         """
@@ -879,7 +880,7 @@ class WrittenHistoriesTest {
 
   /** An ABORT on 2 would explain both keys, as long as a record of one is gone from all. */
   @Test
-  void f_theOtherReadingNamesWhatALostAbortOnlyExcuses() {
+  void unprovenOutcome_theOtherReadingNamesWhatALostAbortOnlyExcuses() {
     List<Finding> findings =
         finds(
             """
@@ -899,7 +900,7 @@ class WrittenHistoriesTest {
 
   /** Both of its ends are lost on 2, and the aborted tombstone there hides the committed one. */
   @Test
-  void c_aKeyOfTwoDisputedTransactionsIsJudgedByTheirTrueOutcomes() {
+  void tombstoneElsewhere_aKeyOfTwoDisputedTransactionsIsJudgedByTheirTrueOutcomes() {
     finds(
         """
         replicas 3 | p1: begin | p3: begin | p3: [k4=v15 k3=-]zstd | p1: [k2=- k4=-] | away 2
@@ -913,7 +914,7 @@ class WrittenHistoriesTest {
 
   /** If the tombstone that 3 still has was aborted, 2 never received that ABORT. */
   @Test
-  void d_theTombstoneThatIsLeftMayHaveBeenAborted() {
+  void keyGoneElsewhere_theTombstoneThatIsLeftMayHaveBeenAborted() {
     List<Finding> findings =
         finds(
             """
@@ -930,7 +931,7 @@ class WrittenHistoriesTest {
 
   /** Had 8 been committed, 1 would have lost a value for no reason, which weighs more. */
   @Test
-  void f_whatNoCleanerDoesWeighsMoreThanWhatIsStillToGoWrong() {
+  void unprovenOutcome_whatNoCleanerDoesWeighsMoreThanWhatIsStillToGoWrong() {
     // One truncation on kafka3 would explain as much as two missed tombstones.
     finds(
         new OperatorStatement(true, Optional.empty()),
@@ -948,7 +949,7 @@ class WrittenHistoriesTest {
 
   /** The replica that had cleaned the tombstone away was rebuilt from one that never had it. */
   @Test
-  void g_allMayHaveLostTheTombstoneWhateverElseCanHaveMisledOne() {
+  void olderValue_allMayHaveLostTheTombstoneWhateverElseCanHaveMisledOne() {
     List<Finding> findings =
         finds(
             """
@@ -963,7 +964,7 @@ class WrittenHistoriesTest {
 
   /** 3 missed a COMMIT of producer 1002, and could as well have missed one of 1001. */
   @Test
-  void f_eachProducerWhoseCommitMayHaveBeenMissedIsNamed() {
+  void unprovenOutcome_eachProducerWhoseCommitMayHaveBeenMissedIsNamed() {
     List<Finding> findings =
         finds(
             """
@@ -980,7 +981,7 @@ class WrittenHistoriesTest {
 
   /** The index of 2 shows that the transaction was open there, not that it had the tombstone. */
   @Test
-  void section6_theIndexDoesNotShowHowMuchOfTheDataWasReceived() {
+  void locating_theIndexDoesNotShowHowMuchOfTheDataWasReceived() {
     List<Finding> findings =
         finds(
             """
@@ -995,7 +996,7 @@ class WrittenHistoriesTest {
 
   /** Of the ABORT that ended the tombstone's transaction on 3 only the next epoch tells. */
   @Test
-  void d_theEndThatAbortedAnUnseenTombstoneMayBeGoneToo() {
+  void keyGoneElsewhere_theEndThatAbortedAnUnseenTombstoneMayBeGoneToo() {
     List<Finding> findings =
         finds(
             """
@@ -1013,7 +1014,7 @@ class WrittenHistoriesTest {
 
   /** The value's transaction was aborted, and nobody has that ABORT; or a tombstone followed. */
   @Test
-  void e_anOlderTombstoneElsewhereDoesNotSayHowTheValuesTransactionEnded() {
+  void tombstoneNotFetched_anOlderTombstoneElsewhereDoesNotSayHowTheValuesTransactionEnded() {
     List<Finding> findings =
         finds(
             """
@@ -1028,7 +1029,7 @@ class WrittenHistoriesTest {
 
   /** 1 missed an ABORT of producer 1001, and could as well have missed one of 1000. */
   @Test
-  void f_eachProducerWhoseAbortMayHaveBeenMissedIsNamed() {
+  void unprovenOutcome_eachProducerWhoseAbortMayHaveBeenMissedIsNamed() {
     List<Finding> findings =
         finds(
             """
@@ -1048,7 +1049,7 @@ class WrittenHistoriesTest {
 
   /** Nothing proves how the transaction at 5 ended, of which the key has a record too. */
   @Test
-  void c_aTombstoneThatIsThereIsMissedWhateverCameLater() {
+  void tombstoneElsewhere_aTombstoneThatIsThereIsMissedWhateverCameLater() {
     finds(
         """
         replicas 3 | away 1 | p2: begin | k0=v3 | back 1 from 3 | away 2 | [k7=v27 k0=- k3=v29]
@@ -1062,7 +1063,7 @@ class WrittenHistoriesTest {
 
   /** On 1 the transaction has an emptied batch left. */
   @Test
-  void f_ofEmptiedDataNothingIsServed() {
+  void unprovenOutcome_ofEmptiedDataNothingIsServed() {
     finds(
         """
         replicas 3 | p2: protocol 1 | p2: begin | p2: [k5=v11 k1=v12] | away 2 | p2: [k3=- k5=-]
@@ -1077,7 +1078,7 @@ class WrittenHistoriesTest {
 
   /** The ABORT of the value at 4 is gone, and the COMMIT at 8 will end it. */
   @Test
-  void f_whereTheValuesTransactionWasAbortedItsEndIsGoneToo() {
+  void unprovenOutcome_whereTheValuesTransactionWasAbortedItsEndIsGoneToo() {
     finds(
         """
         replicas 3 | p3: protocol 1 | p1: k1=v0 | filler=v4 | filler=v2 | filler=v1 | p3: begin

@@ -9,7 +9,12 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 
-/** Whether the files leave open which kind of record a finding's replica has missed. */
+/**
+ * Whether the files leave open which kind of record a finding's replica has missed.
+ *
+ * <p>If so, the finding's first sentence names both kinds, and the summary does not claim that the
+ * finding follows from the files.
+ */
 public final class MissedKinds {
   private static final String TOMBSTONE_OR_ANY = "tombstone or transaction marker";
 

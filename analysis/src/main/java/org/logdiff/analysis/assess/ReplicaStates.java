@@ -16,6 +16,10 @@ import org.logdiff.analysis.report.ReplicaSummary;
  * Which replicas are wrong and which are correct. One is correct only if no finding, known ones
  * included, no possible cause of one and no gap in the examination speaks against it, and its log
  * goes far enough to tell.
+ *
+ * <p>It must also have the longest such log, unless it is a running member of the ISR that was only
+ * read earlier: it has stayed in the ISR since, or no cleaner has passed its end. A replica that
+ * lacks a marker is wrong even if a cause blames others as well.
  */
 public final class ReplicaStates {
   private final Map<String, Set<ReplicaState>> states = new HashMap<>();

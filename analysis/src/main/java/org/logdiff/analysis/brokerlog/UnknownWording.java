@@ -12,6 +12,10 @@ import org.logdiff.format.TopicPartition;
  * LinePattern} has. Such a line makes that fact unknown. Since its grammar is unknown, each of its
  * words may be the topic or the partition that it is about. Loggers and messages are those of Kafka
  * 2.8 to 4.4.
+ *
+ * <p>A setting stays unknown until the settings are listed again, unless the operator states it.
+ * Such a line after the last state is a gap that the replica's own files cannot clear. Before the
+ * last state, the partition epochs show the gap.
  */
 final class UnknownWording {
   /** Begins the messages that stand for such a line. Nothing else of the line is kept. */

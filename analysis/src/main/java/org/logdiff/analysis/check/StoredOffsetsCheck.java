@@ -26,7 +26,7 @@ import org.logdiff.format.privacy.Shown;
  * <tr><td>log start</td><td>not above the log end: a broker drops the whole log then</td></tr>
  * <tr><td>cleaner's first dirty offset</td><td>not above the log end; the broker sets it back</td></tr>
  * <tr><td>cleaner's first dirty offset</td><td>not above the last stable offset: a cleaner does not
- * pass an open transaction (law D). One that begins below the log start counts only if the producer snapshot has it open: what
+ * pass an open transaction (the open-transaction law). One that begins below the log start counts only if the producer snapshot has it open: what
  * ended it may be gone with the rest that was there</td></tr>
  * </table>
  *

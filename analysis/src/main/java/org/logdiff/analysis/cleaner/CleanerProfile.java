@@ -21,9 +21,9 @@ import java.util.Optional;
  * delete.retention.ms}, than the last file cleaned before. Small files are made one, as old as the
  * youngest, so a tombstone may stay for ever (KAFKA-8522). From 4.0 on (KAFKA-13093), a pass writes
  * all that it keeps as magic 2, with a delete horizon, and rule 5 applies. Either way a tombstone
- * goes later than every older value of its key, and law T holds. A message that would have to carry
- * the log's end (rule 4) with no record left stops the cleaners of 4.0 to 4.4: they take the
- * partition for uncleanable.
+ * goes later than every older value of its key, and the tombstone law holds. A message that would
+ * have to carry the log's end (rule 4) with no record left stops the cleaners of 4.0 to 4.4: they
+ * take the partition for uncleanable.
  */
 public enum CleanerProfile {
   /** Read from {@code kafka.log.Cleaner} (LogCleaner.scala), 3.9.1. */

@@ -190,10 +190,11 @@ final class FindingActions {
   }
 
   /**
-   * Rows h and u. Only compaction ends a finding about a marker that all replicas lack, so such a
-   * finding needs a pause only if a later marker may be of the wrong type. A wrong ABORT makes the
-   * cleaner remove committed records, and a wrong COMMIT makes it remove the keys' earlier values.
-   * The cleaner stops at a transaction that is still open.
+   * Rows "compaction does harm" and "marker lost on all". Only compaction ends a finding about a
+   * marker that all replicas lack, so such a finding needs a pause only if a later marker may be of
+   * the wrong type. A wrong ABORT makes the cleaner remove committed records, and a wrong COMMIT
+   * makes it remove the keys' earlier values. The cleaner stops at a transaction that is still
+   * open.
    */
   static boolean needsPause(Assessment assessment, Finding finding) {
     if (!isLackedByAll(assessment, finding)
@@ -206,8 +207,8 @@ final class FindingActions {
   }
 
   /**
-   * Row u. One marker will end all open transactions of the producer. A cleaner removes records
-   * before their marker, so a replica fetches no aborted record without its ABORT.
+   * Row "marker lost on all". One marker will end all open transactions of the producer. A cleaner
+   * removes records before their marker, so a replica fetches no aborted record without its ABORT.
    */
   private List<ActionType> ofMarkerLackedByAll(Finding finding) {
     if (!finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)) {
@@ -487,7 +488,10 @@ final class FindingActions {
     return types.stream().distinct().toList();
   }
 
-  /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */
+  /**
+   * Rows "open but committed", "hanging on all" and "marker lost on all". An ABORT goes to all
+   * replicas, and hides the records for good.
+   */
   private List<ActionType> toEnd(Detail detail) {
     // Where the replicas differ, one that is stuck earlier may have its marker after all.
     boolean doReplicasDiffer =
@@ -535,7 +539,7 @@ final class FindingActions {
             || detail.has(Fact.OPEN_ON_ALL_REPLICAS);
     if (types.equals(List.of(Note.KEEP_COMMITTED_TRANSACTION))
         && detail.has(Fact.ABANDONED)
-        && (isOnlyWay || !detail.has(Fact.MARKER_WAS_WRITTEN))) { // u
+        && (isOnlyWay || !detail.has(Fact.MARKER_WAS_WRITTEN))) { // marker lost on all
       types.add(COMMIT_TRANSACTION);
     } else if (types.equals(List.of(Note.KEEP_COMMITTED_TRANSACTION))
         && detail.has(Fact.LOST_IN_LEADER_CHANGE)) {

@@ -10,7 +10,8 @@ import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.report.Finding;
 
 /**
- * Rows y and z of docs/reference/plan.md: saving, deciding and at most writing the disputed keys.
+ * Rows "disputed keys" and "consumers' copies" of docs/reference/plan.md: saving, deciding and at
+ * most writing the disputed keys.
  */
 final class KeySteps {
   private final Assessment assessment;
@@ -72,7 +73,7 @@ final class KeySteps {
   }
 
   void addTo(PartitionActions actions, List<Finding> findings) {
-    boolean isOffered = assessment.mayHaveServedWrongKeys(); // z
+    boolean isOffered = assessment.mayHaveServedWrongKeys(); // consumers' copies
     if (isNeeded || isOffered || assessment.needsKeysSentAgain()) {
       actions.add(ClusterAction.SAVE_DISPUTED_VALUES, null, findings);
     }

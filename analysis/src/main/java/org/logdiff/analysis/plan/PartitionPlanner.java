@@ -39,7 +39,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Verdict;
 
-/** What one partition needs, by the lettered rows of docs/reference/plan.md. */
+/** What one partition needs, by the rows of "What is planned" in docs/reference/plan.md. */
 final class PartitionPlanner {
   private final Assessment assessment;
   private final PartitionActions actions;
@@ -78,13 +78,17 @@ final class PartitionPlanner {
     holdTopicOperator();
     if (assessment.hasUnreadableReplica()
         && actions.toList().stream()
-            .anyMatch(each -> each.type().effect() != ActionType.Effect.NONE)) { // x
+            .anyMatch(each -> each.type().effect() != ActionType.Effect.NONE)) {
+      // unreadable replica
       actions.add(Note.MAKE_FILES_READABLE, null, grave);
     }
     return new RunningBrokers(assessment).keptUpIn(actions.toList());
   }
 
-  /** Rows e, o and p, for a transaction that {@code txns} lists as open on one replica. */
+  /**
+   * Rows "not compared", "open but committed" and "hanging on all", for a transaction that {@code
+   * txns} lists as open on one replica.
+   */
   private void ofOpenTransaction(PartitionFacts.OpenTransaction transaction) {
     AssessedReplica replica = assessment.replicas().get(0);
     if (transaction.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)) {
@@ -94,7 +98,8 @@ final class PartitionPlanner {
   }
 
   /**
-   * Row q. The pause may be for a replica that is still away, so it ends only once all are back.
+   * Row "earlier pause". The pause may be for a replica that is still away, so it ends only once
+   * all are back.
    */
   private void endEarlierPause() {
     if (!assessment.isPausedByPlan() || actions.has(RESUME_COMPACTION, null)) {
@@ -113,7 +118,7 @@ final class PartitionPlanner {
         .requiring(Precondition.ALL_REPLICAS_IN_ISR, true);
   }
 
-  /** Row r. */
+  /** Row "Strimzi". */
   private void holdTopicOperator() {
     if (!assessment.isUnderStrimzi()) {
       return;
@@ -150,12 +155,12 @@ final class PartitionPlanner {
   private void ofReplica(AssessedReplica replica) {
     List<Finding> own = grave(finding -> replica.name().equals(finding.replica()));
     List<Finding> onlyHere = own.stream().filter(FindingActions::isTruncatedByStart).toList();
-    if (!onlyHere.isEmpty()) { // a
+    if (!onlyHere.isEmpty()) { // only on a stopped replica
       actions.add(KEEP_STOPPED, replica, onlyHere);
       actions.add(assessment.isMetadataLog() ? Note.RUN_START : EXPORT_RECORDS, replica, onlyHere);
       start(replica, onlyHere);
     }
-    if (replica.is(ReplicaState.COPY_INCOMPLETE) && !grave.isEmpty()) { // b
+    if (replica.is(ReplicaState.COPY_INCOMPLETE) && !grave.isEmpty()) { // incomplete copy
       actions.add(COPY_AGAIN, replica, grave(Finding::mayBeOfIncompleteCopy));
     }
     List<Finding> lacks = own.stream().filter(this::needsRebuild).toList();
@@ -178,13 +183,14 @@ final class PartitionPlanner {
         && !assessment.placement().isOutOfIsr(replica.broker())) {
       actions.add(COPY_AGAIN, replica, lacks); // its copy may only be older than the others
     }
-    if (assessment.isMetadataLog()) { // c
+    if (assessment.isMetadataLog()) { // damaged metadata log
       actions.add(FileAction.REPLACE_METADATA_LOG, replica, lacks);
       start(replica, lacks);
-    } else if (mustBeSalvaged(replica, lacks)) { // v
+    } else if (mustBeSalvaged(replica, lacks)) { // damaged replica must lead
       actions.add(FileAction.SALVAGE, replica, lacks);
       start(replica, lacks);
-    } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) { // d, e
+    } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) {
+      // wrong replica, not compared
       keys.afterDecision(actions.add(REBUILD_BY_REASSIGNMENT, replica, lacks))
           .requiring(Precondition.SOURCE_HAS_DECIDED_KEYS, keys.isRebuiltOnlyForKeys(replica))
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
@@ -197,12 +203,13 @@ final class PartitionPlanner {
       } else if (leavesTooFewInSync(replica)) {
         actions.add(WIDEN_ISR, null, lacks);
       }
-    } else if (FindingActions.areSalvageable(lacks)) { // f
+    } else if (FindingActions.areSalvageable(lacks)) { // no intact replica
       actions.add(FileAction.SALVAGE, replica, lacks);
       start(replica, lacks);
     } else if (assessment.hasOneReplica()) {
       actions.add(Note.LIST_TRANSACTIONS, replica, lacks);
-    } else if (assessment.isStopped(replica) || replica.is(ReplicaState.UNSAFE_TO_START)) { // g
+    } else if (assessment.isStopped(replica) || replica.is(ReplicaState.UNSAFE_TO_START)) {
+      // stopped with a loss
       start(replica, lacks);
     }
   }
@@ -263,14 +270,14 @@ final class PartitionPlanner {
     actions.add(COMPARE, null, sure);
     if (assessment.keyRepair().isPresent()
         || sure.stream().anyMatch(finding -> FindingActions.needsPause(assessment, finding))) {
-      pause(sure); // h
+      pause(sure); // compaction does harm
     }
     moveLeadership(sure);
-    keys.addTo(actions, sure); // y, z
+    keys.addTo(actions, sure); // disputed keys, consumers' copies
     if (!hasSource) {
       decide(sure);
     }
-    ApplicationAction.neededBy(assessment).forEach(each -> actions.add(each, null, List.of())); // t
+    ApplicationAction.neededBy(assessment).forEach(each -> actions.add(each, null, List.of()));
   }
 
   private void pause(List<Finding> findings) {
@@ -285,7 +292,8 @@ final class PartitionPlanner {
   }
 
   /**
-   * Row i. A move loses no record, but a replica that catches up copies the new leader's faults.
+   * Row "wrong leader". A move loses no record, but a replica that catches up copies the new
+   * leader's faults.
    */
   private void moveLeadership(List<Finding> findings) {
     Leaders leaders = new Leaders(assessment);
@@ -317,7 +325,7 @@ final class PartitionPlanner {
 
   /** No replica is known to be correct. */
   private void decide(List<Finding> findings) {
-    if (assessment.awaitsAnswer()) { // j
+    if (assessment.awaitsAnswer()) { // open question
       actions.add(DECIDE, null, findings);
     } else if (assessment.hasGaps()) {
       actions.add(COMPLETE_EVIDENCE, null, findings);
@@ -328,7 +336,7 @@ final class PartitionPlanner {
           .forEach(each -> actions.add(CATCH_UP, each, findings));
     }
     List<Finding> deleted = assessment.mayBeWritten() ? assessment.deletedKeys() : List.of();
-    if (!deleted.isEmpty()) { // k
+    if (!deleted.isEmpty()) { // certain deletion
       actions.add(WRITE_TOMBSTONES, null, deleted);
     }
     Set<String> settled = deleted.stream().map(Finding::fingerprint).collect(Collectors.toSet());
@@ -340,10 +348,11 @@ final class PartitionPlanner {
             .toList();
     List<Finding> ofValues =
         open.stream().filter(each -> assessment.mayBeWritten() && isOfValues(each)).toList();
-    if (!ofValues.isEmpty()) { // l
+    if (!ofValues.isEmpty()) { // choice of values
       actions.add(CHOOSE_VALUES, null, ofValues);
     }
-    if (ofValues.size() < open.size() || (!open.isEmpty() && assessment.hasStuckReplica())) { // m
+    if (ofValues.size() < open.size() || (!open.isEmpty() && assessment.hasStuckReplica())) {
+      // choice of a replica
       actions.add(CHOOSE_REPLICA, null, open);
     }
   }
@@ -359,7 +368,7 @@ final class PartitionPlanner {
     return finding.key() != null || KindMeaning.of(finding).isWorsenedByCompaction();
   }
 
-  /** Row n: what a replica that is behind still gets if it is back in time. */
+  /** Row "lagging replica": what a replica that is behind still gets if it is back in time. */
   private void ofNeededRecords() {
     for (RecordAtRisk record : assessment.needed()) {
       if (!record.isKept() || assessment.isCompactionPaused()) {

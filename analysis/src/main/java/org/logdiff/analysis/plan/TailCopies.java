@@ -18,10 +18,10 @@ import org.logdiff.analysis.assess.MissingTail;
 import org.logdiff.analysis.report.FindingKind;
 
 /**
- * Row s'' of docs/reference/plan.md. After a power failure, each broker can lack records that only
- * another one has, so that no broker may start first. A short replica then gets the batches that it
- * would fetch as a follower. Unlike a copy of the whole directory, that replaces no record, and
- * spreads no earlier loss of the longer replica.
+ * Row "no safe order of starts" of docs/reference/plan.md. After a power failure, each broker can
+ * lack records that only another one has, so that no broker may start first. A short replica then
+ * gets the batches that it would fetch as a follower. Unlike a copy of the whole directory, that
+ * replaces no record, and spreads no earlier loss of the longer replica.
  */
 public final class TailCopies {
   private final Action election;

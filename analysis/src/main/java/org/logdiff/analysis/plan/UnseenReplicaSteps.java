@@ -9,9 +9,9 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.UnseenReplicas;
 
 /**
- * Row aa of docs/reference/plan.md. If no compared replica is proven correct, one that was not
- * given may be, and the repair is then a rebuild that needs no decision. So the plan asks for that
- * replica before it asks anybody else, and before it gives up any record.
+ * Row "replica not given" of docs/reference/plan.md. If no compared replica is proven correct, one
+ * that was not given may be, and the repair is then a rebuild that needs no decision. So the plan
+ * asks for that replica before it asks anybody else, and before it gives up any record.
  */
 final class UnseenReplicaSteps {
   private UnseenReplicaSteps() {}

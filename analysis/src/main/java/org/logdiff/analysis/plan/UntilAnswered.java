@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Row j of docs/reference/plan.md: while a question waits for its answer, a plan has only what is
- * safe under every answer. The plan that the answer gives has the rest. Rows x and aa: the same
- * holds while a replica cannot be read, or was not given.
+ * Row "open question" of docs/reference/plan.md: while a question waits for its answer, a plan has
+ * only what is safe under every answer. The plan that the answer gives has the rest. The same holds
+ * while a replica cannot be read, or was not given.
  */
 final class UntilAnswered {
   /** The partitions whose repair waits. */

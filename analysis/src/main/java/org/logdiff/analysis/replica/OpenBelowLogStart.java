@@ -16,6 +16,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * <p>This is not for a log that starts at its end and whose broker has stopped cleanly. That broker
  * deletes its last snapshot when it starts, and replays nothing ({@code
  * ProducerStateManager.truncateAndReload}).
+ *
+ * <p>A restart can end such a transaction. But the files of a crashed broker look like those of a
+ * running one, so the transaction is reported as open even if recovery will forget it.
  */
 final class OpenBelowLogStart {
   private OpenBelowLogStart() {}

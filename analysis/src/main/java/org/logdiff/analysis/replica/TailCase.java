@@ -4,10 +4,11 @@ import org.logdiff.format.DamageKind;
 
 /**
  * What damage is that reaches from some batch to the very end of a replica's last segment
- * (docs/internals/semantics.md, 5.3 q). A broker that was not stopped cleanly checks, when it
- * starts, every batch from the segment with the recovery point on, and cuts the log off at the
- * first that is not valid; one that was stopped cleanly checks nothing and appends behind what is
- * there. Source: {@code LogLoader.recoverLog} and {@code LogSegment.recover}, Kafka 4.4.0.
+ * (docs/internals/semantics.md, 5.3, row "damaged log"). A broker that was not stopped cleanly
+ * checks, when it starts, every batch from the segment with the recovery point on, and cuts the log
+ * off at the first that is not valid; one that was stopped cleanly checks nothing and appends
+ * behind what is there. Source: {@code LogLoader.recoverLog} and {@code LogSegment.recover}, Kafka
+ * 4.4.0.
  */
 public enum TailCase {
   /**

@@ -24,11 +24,12 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /**
  * Accounts for each transaction that is open at the end of a replica's log, where the ledger does
  * not: neither a cleaner nor a log start ends a transaction, so the last stable offset can stand
- * still for one of which little or nothing is left (docs/internals/semantics.md, 5.2 r and s).
+ * still for one of which little or nothing is left (docs/internals/semantics.md, 5.2, rows "ended
+ * but open" and "open without a reason").
  *
- * <p>In row r it is not enough that another replica does not have the transaction open. That one
- * may have forgotten it: it was copied, or started without a snapshot, after the log start had
- * passed the data. The end is shown by
+ * <p>For "ended but open" it is not enough that another replica does not have the transaction open.
+ * That one may have forgotten it: it was copied, or started without a snapshot, after the log start
+ * had passed the data. The end is shown by
  *
  * <ul>
  *   <li>a later marker or gravestone of the producer, or another replica that has removed the data;
@@ -39,7 +40,10 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * </ul>
  *
  * <p>If Q lacks the snapshot of its active segment, an older one that its cleaner has passed proves
- * nothing: row s.
+ * nothing: the transaction is open without a reason.
+ *
+ * <p>If the marker was beyond Q's log end, it is gone before the catch-up, unless Q has yet to
+ * fetch a later marker of the producer, or will discard its whole log.
  */
 public final class InheritedLosses {
   /** The default of transaction.max.timeout.ms. */

@@ -2,18 +2,21 @@ package org.logdiff.analysis.transaction;
 
 /**
  * The rows of table 5.2 (docs/internals/semantics.md): what the missing end of a transaction means
- * for a replica Q that has data of it. Row h (no data of the transaction on Q) and row m (nobody
- * has decided it) are healthy and give no loss.
+ * for a replica Q that has data of it. The rows "no data left" and "open on all" are healthy and
+ * give no loss.
  */
 public enum MarkerCase {
   /** A full marker at m on P; Q covers m, lacks it, and still has a batch of that transaction. */
-  I,
-  /** A gravestone at m, and no full marker anywhere; Q has a batch of that transaction (law E). */
-  J,
-  /** Nobody has an end, and a replica has removed data of the transaction: law D, it had ended. */
-  K_REMOVED,
+  MARKER_ELSEWHERE,
+  /**
+   * A gravestone at m, and no full marker anywhere; Q has a batch of that transaction (the
+   * empty-marker law).
+   */
+  ONLY_EMPTY_BATCH,
+  /** Nobody has an end, and a replica has removed data of the transaction: it had ended. */
+  DATA_REMOVED,
   /** Nobody has an end, and the producer continues at a higher epoch, behind a gap. */
-  K_EPOCH_BUMP,
+  EPOCH_RAISED,
   /**
    * Q's transaction index says that an ABORT ended a transaction which began earlier than another
    * replica's index says for the same ABORT, and Q still has the data from there: to the other
@@ -21,11 +24,11 @@ public enum MarkerCase {
    * without the data may have the early entry, and the other must not have begun its leader epoch
    * above the data, or a late follower has only copied a half-cleaned abort.
    */
-  K_INDEX,
+  INDEXES_DIFFER,
   /** The marker lies past Q's log end, and a replica past it lacks it. */
-  L_AT_RISK,
+  AT_RISK,
   /** The marker lay past Q's log end; nobody has it any more, or only gravestones are left. */
-  L_GONE,
+  GONE_BEFORE_CATCH_UP,
   /** Damage could hide the marker. */
-  Q
+  HIDDEN_BY_DAMAGE
 }

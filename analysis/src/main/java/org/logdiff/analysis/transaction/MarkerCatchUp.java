@@ -9,8 +9,16 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
  * that one follows another. A log start takes data away, but ends no transaction: only one above
  * the follower's log end does, for that follower is emptied. So below the log start it stays open,
  * and the last stable offset is stuck at the log start, until a full marker of the producer comes
- * (docs/internals/semantics.md, 4 and 5.2 l). Source: {@code
+ * (docs/internals/semantics.md, 4 and 5.2). Source: {@code
  * UnifiedLog.maybeIncrementLogStartOffset}, {@code maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
+ *
+ * <p>A marker that is gone is only at risk if a source would make the replica discard its whole
+ * log, or if a source's log start would remove the data and that source has a later marker of the
+ * producer.
+ *
+ * <p>No replica may have an end, while the replica has yet to fetch a later marker that contradicts
+ * the proven or decided outcome. The marker is then gone before the catch-up if all its possible
+ * offsets are beyond the log end. Otherwise it is a lost marker with both causes.
  */
 public final class MarkerCatchUp {
   private final TransactionLedger ledger;

@@ -82,7 +82,7 @@ public final class MarkerJudge {
     }
   }
 
-  /** Rows i, j and l: somebody has a marker or a gravestone. */
+  /** The rows in which somebody has a marker or a gravestone. */
   private MarkerLoss judgeKnownEnd(int q, ProducerTransaction transaction, TransactionEnd end) {
     if ((end.fullMask() & 1 << q) != 0) {
       return null;
@@ -109,14 +109,15 @@ public final class MarkerJudge {
     }
     MarkerCase row =
         range.mayHide(candidates.ranges().get(0).first(), end.offset())
-            ? MarkerCase.Q
-            : end.kind().isPresent() ? MarkerCase.I : MarkerCase.J;
+            ? MarkerCase.HIDDEN_BY_DAMAGE
+            : end.kind().isPresent() ? MarkerCase.MARKER_ELSEWHERE : MarkerCase.ONLY_EMPTY_BATCH;
     return new MarkerLoss(row, q, witness, transaction, part, candidates, isExact);
   }
 
   /**
-   * Rows i and j for data that has no marker of its own, because the marker was skipped or the data
-   * came late. The producer's next marker ends such data, and a replica can miss that marker too.
+   * Rows "marker elsewhere" and "only an empty batch", for data that has no marker of its own,
+   * because the marker was skipped or the data came late. The producer's next marker ends such
+   * data, and a replica can miss that marker too.
    */
   private MarkerLoss judgeLaterEnd(int q, ProducerTransaction transaction) {
     return ledger
@@ -127,8 +128,8 @@ public final class MarkerJudge {
   }
 
   /**
-   * Row k by the transaction indexes: two replicas let the same ABORT end data of different length,
-   * or will once the one that is behind has fetched it.
+   * Row "indexes differ": two replicas let the same ABORT end data of different length, or will
+   * once the one that is behind has fetched it.
    */
   private MarkerLoss judgeByIndex(int q, ProducerTransaction transaction, TransactionPart part) {
     TransactionEnd end = transaction.end().orElseThrow();
@@ -173,7 +174,8 @@ public final class MarkerJudge {
     }
     long before = firstOffsetInIndex(witness, part.producerId(), end.offset());
     Candidates candidates = ledger.gapsBetween(part.lastOffset(), before, LISTED);
-    return new MarkerLoss(MarkerCase.K_INDEX, q, witness, transaction, part, candidates, false);
+    return new MarkerLoss(
+        MarkerCase.INDEXES_DIFFER, q, witness, transaction, part, candidates, false);
   }
 
   /**
@@ -199,7 +201,10 @@ public final class MarkerJudge {
         .orElse(-1L);
   }
 
-  /** Row l: it will come with the catching up, unless it can be gone, or is gone, by then. */
+  /**
+   * The marker is beyond the log end: it will come with the catching up, unless it can be gone, or
+   * is gone, by then.
+   */
   private MarkerLoss judgeBeyondEnd(
       int q,
       ProducerTransaction transaction,
@@ -215,9 +220,10 @@ public final class MarkerJudge {
       // It may be there still, in what is damaged or was not copied.
       if (ranges.stream().anyMatch(range -> range.mayHide(end.offset(), end.offset()))) {
         return new MarkerLoss(
-            MarkerCase.L_AT_RISK, q, witness, transaction, part, candidates, isExact);
+            MarkerCase.AT_RISK, q, witness, transaction, part, candidates, isExact);
       }
-      return new MarkerLoss(MarkerCase.L_GONE, q, witness, transaction, part, candidates, isExact);
+      return new MarkerLoss(
+          MarkerCase.GONE_BEFORE_CATCH_UP, q, witness, transaction, part, candidates, isExact);
     }
     for (int y = 0; y < ranges.size(); y++) {
       if (y != q
@@ -226,16 +232,17 @@ public final class MarkerJudge {
           && (end.fullMask() & 1 << y) == 0
           && !ranges.get(y).mayHide(end.offset(), end.offset())) {
         return new MarkerLoss(
-            MarkerCase.L_AT_RISK, q, witness, transaction, part, candidates, isExact);
+            MarkerCase.AT_RISK, q, witness, transaction, part, candidates, isExact);
       }
     }
     return null;
   }
 
   /**
-   * Row k and, where all candidates lie past Q's end, row l. A marker that is gone leaves a gap; so
-   * where the epoch rises without one, there was no marker: data that a broker without KAFKA-14402
-   * took after the ABORT of its own epoch, and that the next transaction's end closes everywhere.
+   * Rows "data removed" and "epoch raised", or "gone before catch-up" where all candidates lie past
+   * Q's end. A marker that is gone leaves a gap; so where the epoch rises without one, there was no
+   * marker: data that a broker without KAFKA-14402 took after the ABORT of its own epoch, and that
+   * the next transaction's end closes everywhere.
    */
   private MarkerLoss judgeUnknownEnd(int q, ProducerTransaction transaction, TransactionPart part) {
     int removers = ledger.removers(part.data());
@@ -254,23 +261,26 @@ public final class MarkerJudge {
     if (before == Long.MAX_VALUE) {
       before = witness >= 0 && witness != q ? ranges.get(witness).end() : highestEnd();
     }
-    MarkerCase row = isBumped ? MarkerCase.K_EPOCH_BUMP : MarkerCase.K_REMOVED;
+    MarkerCase row = isBumped ? MarkerCase.EPOCH_RAISED : MarkerCase.DATA_REMOVED;
     // The part may belong to the same transaction as the later ones, and have ended with them.
     long latest = Math.max(before, Math.min(transaction.nextOffset(), highestEnd()));
     if (mayHideEnd(q, after, part.lastOffset() < transaction.lastOffset() ? latest : before)) {
-      return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, Candidates.NONE, false);
+      return new MarkerLoss(
+          MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, Candidates.NONE, false);
     }
     Candidates candidates = ledger.gapsBetween(after, before, LISTED);
     if (candidates.isEmpty()) {
       return null;
     }
     if (removers == 0 && !ledger.hasGapBetween(after, before)) {
-      return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, candidates, false);
+      return new MarkerLoss(
+          MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, candidates, false);
     }
     if (ranges.get(q).wasReadEarlier() && !candidates.from(ranges.get(q).end()).isEmpty()) {
       return candidates.ranges().get(0).first() >= ranges.get(q).end()
           ? null
-          : new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, Candidates.NONE, false);
+          : new MarkerLoss(
+              MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, Candidates.NONE, false);
     }
     long firstCandidate = candidates.ranges().get(0).first();
     if (firstCandidate >= ranges.get(q).end()) {
@@ -283,9 +293,13 @@ public final class MarkerJudge {
                   candidates.ranges().stream()
                       .anyMatch(gap -> range.mayHide(gap.first(), gap.last())))) {
         // It may be there still, in what is damaged or was not copied.
-        return new MarkerLoss(MarkerCase.Q, q, witness, transaction, part, candidates, false);
+        return new MarkerLoss(
+            MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, candidates, false);
       }
-      row = catchUp.mayBeHealed(q, part, firstCandidate) ? MarkerCase.L_AT_RISK : MarkerCase.L_GONE;
+      row =
+          catchUp.mayBeHealed(q, part, firstCandidate)
+              ? MarkerCase.AT_RISK
+              : MarkerCase.GONE_BEFORE_CATCH_UP;
     }
     boolean isExact = candidates.only().isPresent();
     return new MarkerLoss(row, q, witness, transaction, part, candidates, isExact);

@@ -6,7 +6,8 @@ import java.util.List;
  * An end that a replica may never have received although it had the data, of which it has nothing
  * left: the producer's next marker there is of the other kind, and then ended the data instead. If
  * so, the replica's own cleaner has let aborted records supersede true ones, or has removed
- * committed ones (docs/internals/semantics.md, 5.1 c' and section 6).
+ * committed ones (docs/internals/semantics.md, 5.1, row "superseded by aborted data", and section
+ * 6).
  *
  * @param kind of the end that would have been missed
  * @param replica number of the replica

@@ -18,6 +18,10 @@ import org.logdiff.format.batch.SpanKind;
  * the log start. It counts from the batch that a read at the log start begins with, which may
  * itself begin below it. Source: {@code ProducerStateManager}, {@code ProducerAppendInfo} and
  * {@code UnifiedLog.maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
+ *
+ * <p>If the data of the open transaction is gone, the result is the base offset of the first batch
+ * that a read returns at the transaction's first offset, or at the log start if that is higher. So
+ * it can be below the log start, or above it in a gap.
  */
 public final class StableOffset {
   private StableOffset() {}
@@ -39,7 +43,7 @@ public final class StableOffset {
 
   /**
    * Whether a replica's cleaner has gone beyond where a transaction that is open from an offset on
-   * would have stopped it. Then the transaction had ended there (law D).
+   * would have stopped it. Then the transaction had ended there (the open-transaction law).
    *
    * @throws IOException if the medium fails
    */

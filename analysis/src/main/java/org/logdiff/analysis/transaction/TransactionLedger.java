@@ -18,6 +18,11 @@ import org.logdiff.analysis.transaction.listing.Outcome;
 /**
  * The transactions of a partition by the word of all replicas together, and what is proven of their
  * outcomes (docs/internals/semantics.md, 5.2).
+ *
+ * <p>An end belongs to the data before it if its epoch equals the data's or is one higher. Kafka
+ * 4.0.0 fences with an ABORT that is two higher (KAFKA-19367). Such an ABORT belongs to the data
+ * too, unless the producer's next batch is data at the ABORT's epoch, or a marker one above it. An
+ * end that does not fit belongs to a later transaction.
  */
 public final class TransactionLedger implements Outcomes, AutoCloseable {
   /** Transactions that a thread takes at a time. */
@@ -470,7 +475,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   }
 
   /**
-   * Replicas that had seen a part end, by law D: they cover its data and have removed some of it.
+   * Replicas that had seen a part end, by the open-transaction law: they cover its data and have
+   * removed some of it.
    */
   int removers(List<DataRange> data) {
     int mask = 0;

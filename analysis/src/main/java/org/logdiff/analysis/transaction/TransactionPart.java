@@ -8,6 +8,11 @@ import java.util.Optional;
  * older protocol, which keeps epochs, a gap inside what looks like one transaction can hide an end;
  * then there are several parts, and each may have had an outcome of its own.
  *
+ * <p>If the epoch rises after the data of one epoch, that data counts as one transaction. But
+ * fencing raises the epoch too, so under an unknown protocol the lost marker may have been anywhere
+ * after the replica's own data. If a later part has certainly lost a marker of unknown kind, that
+ * also explains the keys of the earlier parts.
+ *
  * @param outcome as the replicas together, or the coordinator, prove it
  * @param proof why; null without one
  * @param decision the coordinator's: what proves the outcome, or, if the outcome is unproven, a

@@ -4,6 +4,11 @@ package org.logdiff.analysis.transaction;
  * A transaction that holds a replica's last stable offset where another's is not held, or that its
  * cleaner has passed, although no lost marker can be shown.
  *
+ * <p>That includes a transaction that only a snapshot at the log start shows as open. If that
+ * replica is behind, the marker is also at risk. There is no note if the transaction may be
+ * running: its last timestamp is within 15 minutes of that of the log's last batch, or the other
+ * replicas have it open too and show no end in between.
+ *
  * @param notOpenMask the replicas that have come as far, and do not have it open
  */
 public record UnexplainedOpen(int replica, OpenAtLogEnd open, int notOpenMask, Reason reason) {

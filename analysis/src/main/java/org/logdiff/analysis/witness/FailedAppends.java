@@ -10,6 +10,11 @@ import org.logdiff.format.internal.TransactionStatus;
  * shrinks below its minimum meanwhile, the entry stays in the log, and the coordinator goes on from
  * the state before. Only a later entry shows that. Source: {@code
  * TransactionStateManager.appendTransactionToLog} and its callers, Kafka 4.2.1.
+ *
+ * <p>These do not count: an Ongoing entry that another start follows, a Prepare entry after which
+ * the transaction goes on or is decided again, and an Empty entry that a lower epoch follows. A
+ * repeated Complete entry counts once. A Prepare entry without its Complete entry is an outcome
+ * only if it lies below a high watermark, or if all of several copies have it.
  */
 final class FailedAppends {
   private FailedAppends() {}

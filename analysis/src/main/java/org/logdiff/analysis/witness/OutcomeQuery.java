@@ -18,6 +18,12 @@ import org.logdiff.format.TopicPartition;
  * Asks the {@link TransactionAlignment} about some data, and states the answer with its entries and
  * its assumptions.
  *
+ * <p>An answer by timestamps says how far the clocks of the producer and the coordinator may differ
+ * before it changes. If no entry is missing, a COMMIT of the same epoch below the data rules out
+ * its own transaction, however soon the data followed. Such an answer overrules the markers of
+ * several replicas only if all of them had an outage, and never overrules an ABORT that leaves
+ * nothing to explain. Even if the keys agree, it is only the most likely outcome.
+ *
  * @param showsProtocol2 whether the producer's batches show transaction.version=2 at that epoch
  */
 record OutcomeQuery(

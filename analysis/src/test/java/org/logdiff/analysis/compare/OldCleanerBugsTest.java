@@ -22,8 +22,8 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 
 /**
- * The model's cleaner is given one of the old bugs that break law M: the finding names the bug. And
- * where a marker was lost in another way, none is named unless the picture fits it too.
+ * The model's cleaner is given one of the old bugs that break the marker law: the finding names the
+ * bug. And where a marker was lost in another way, none is named unless the picture fits it too.
  */
 class OldCleanerBugsTest {
   private static final Pattern NAMED = Pattern.compile("the evidence also fits (KAFKA-\\d+)");

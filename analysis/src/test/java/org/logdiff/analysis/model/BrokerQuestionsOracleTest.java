@@ -72,8 +72,9 @@ class BrokerQuestionsOracleTest {
   }
 
   /**
-   * Row l relies on it: a follower that takes over a log start loses the data of a transaction, and
-   * holds it open all the same if it gets only a gravestone; across a restart, too.
+   * The row "gone before catch-up" relies on it: a follower that takes over a log start loses the
+   * data of a transaction, and holds it open all the same if it gets only a gravestone; across a
+   * restart, too.
    */
   @ParameterizedTest
   @CsvSource({"true", "false"})

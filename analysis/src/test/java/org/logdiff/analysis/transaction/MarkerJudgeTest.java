@@ -35,8 +35,8 @@ class MarkerJudgeTest {
   void aGapThatIsToldApartIsCertain() {
     losses(
         WrittenHistory.of(BUMPED_BEHIND_THE_THIRD_GAP).gapsKept(4),
-        "K_EPOCH_BUMP: 0 lacks the end of p1 4..4 at 5",
-        "K_EPOCH_BUMP: 1 lacks the end of p1 4..4 at 5");
+        "EPOCH_RAISED: 0 lacks the end of p1 4..4 at 5",
+        "EPOCH_RAISED: 1 lacks the end of p1 4..4 at 5");
   }
 
   /** The third begins the range that covers the fourth too: its first offset is still certain. */
@@ -44,8 +44,8 @@ class MarkerJudgeTest {
   void theFirstOffsetOfTheRangeThatCoversManyIsCertain() {
     losses(
         WrittenHistory.of(BUMPED_BEHIND_THE_THIRD_GAP).gapsKept(3),
-        "K_EPOCH_BUMP: 0 lacks the end of p1 4..4 at 5? cut",
-        "K_EPOCH_BUMP: 1 lacks the end of p1 4..4 at 5? cut");
+        "EPOCH_RAISED: 0 lacks the end of p1 4..4 at 5? cut",
+        "EPOCH_RAISED: 1 lacks the end of p1 4..4 at 5? cut");
   }
 
   /** Whether an offset is missing there is not known any more, so that no loss is claimed. */
@@ -53,8 +53,8 @@ class MarkerJudgeTest {
   void aGapWithinTheRangeThatCoversManyIsNotCertain() {
     losses(
         WrittenHistory.of(BUMPED_BEHIND_THE_THIRD_GAP).gapsKept(2),
-        "Q: 0 lacks the end of p1 4..4 at 5? cut",
-        "Q: 1 lacks the end of p1 4..4 at 5? cut");
+        "HIDDEN_BY_DAMAGE: 0 lacks the end of p1 4..4 at 5? cut",
+        "HIDDEN_BY_DAMAGE: 1 lacks the end of p1 4..4 at 5? cut");
   }
 
   @Test
@@ -69,13 +69,13 @@ class MarkerJudgeTest {
                 8 plain  p- e- **
                 """)
             .gapsKept(2),
-        "K_REMOVED: 0 lacks the end of p1 4..4 at 5-7? cut");
+        "DATA_REMOVED: 0 lacks the end of p1 4..4 at 5-7? cut");
   }
 
-  // h: Q has no batch of that transaction
+  // Q has no batch of that transaction
 
   @Test
-  void h_dataAndMarkerAreGoneTogether() {
+  void noDataLeft_dataAndMarkerAreGoneTogether() {
     healthy(
         WrittenHistory.of(
             """
@@ -86,7 +86,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void h_theMarkerIsLeftWithoutItsData() {
+  void noDataLeft_theMarkerIsLeftWithoutItsData() {
     healthy(
         WrittenHistory.of(
             """
@@ -97,7 +97,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void h_aGravestoneIsLeftWithoutData() {
+  void noDataLeft_aGravestoneIsLeftWithoutData() {
     healthy(
         WrittenHistory.of(
             """
@@ -108,7 +108,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void h_aLoneAbortWithoutDataIsHealthy() {
+  void noDataLeft_aLoneAbortWithoutDataIsHealthy() {
     healthy(
         WrittenHistory.of(
             """
@@ -118,7 +118,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void h_aDuplicateMarkerThatGoesEarlyIsHealthy() {
+  void noDataLeft_aDuplicateMarkerThatGoesEarlyIsHealthy() {
     healthy(
         WrittenHistory.of(
             """
@@ -129,10 +129,10 @@ class MarkerJudgeTest {
             """));
   }
 
-  // i: a full marker on P, Q covers it, lacks it, and still has data
+  // A full marker on P, Q covers it, lacks it, and still has data
 
   @Test
-  void i_aCommitOneAboveTheDataIsProven() {
+  void markerElsewhere_aCommitOneAboveTheDataIsProven() {
     losses(
         WrittenHistory.of(
             """
@@ -140,12 +140,12 @@ class MarkerJudgeTest {
             2 commit p1 e1 *..
             3 plain  p- e- ***
             """),
-        "I: 1 lacks the end of p1 0..0 at 2",
-        "I: 2 lacks the end of p1 0..0 at 2");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 2",
+        "MARKER_ELSEWHERE: 2 lacks the end of p1 0..0 at 2");
   }
 
   @Test
-  void i_aCommitIsMissingThoughOnlyAnEmptyBatchOfItsTransactionIsLeft() {
+  void markerElsewhere_aCommitIsMissingThoughOnlyAnEmptyBatchOfItsTransactionIsLeft() {
     WrittenHistory history =
         WrittenHistory.of(
             """
@@ -154,12 +154,12 @@ class MarkerJudgeTest {
             2 commit p1 e1 *.
             3 plain  p- e- **
             """);
-    losses(history, "I: 1 lacks the end of p1 1..1 at 2");
+    losses(history, "MARKER_ELSEWHERE: 1 lacks the end of p1 1..1 at 2");
     assertEquals(List.of(4L, 1L), history.lastStableOffsets());
   }
 
   @Test
-  void i_anAbortOneAboveTheDataIsProvenIfNoGapCanHideAnotherEnd() {
+  void markerElsewhere_anAbortOneAboveTheDataIsProvenIfNoGapCanHideAnotherEnd() {
     losses(
         WrittenHistory.of(
             """
@@ -167,11 +167,11 @@ class MarkerJudgeTest {
             1 abort p1 e1 *.
             2 plain p- e- **
             """),
-        "I: 1 lacks the end of p1 0..0 at 1");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void i_anAbortOneAboveTheDataBehindAGapMayBeTheFenceOfALaterTransaction() {
+  void markerElsewhere_anAbortOneAboveTheDataBehindAGapMayBeTheFenceOfALaterTransaction() {
     losses(
         WrittenHistory.of(
             """
@@ -179,11 +179,11 @@ class MarkerJudgeTest {
             3 abort p1 e1 *.
             4 plain p- e- **
             """),
-        "I: 1 lacks the end of p1 0..0 at 1-2,3?");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1-2,3?");
   }
 
   @Test
-  void i_anAbortBehindAGapIsProvenIfTheProducerSpeaksProtocol2() {
+  void markerElsewhere_anAbortBehindAGapIsProvenIfTheProducerSpeaksProtocol2() {
     losses(
         WrittenHistory.of(
             """
@@ -192,11 +192,11 @@ class MarkerJudgeTest {
             4 data   p1 e1 **
             5 commit p1 e2 **
             """),
-        "I: 1 lacks the end of p1 0..0 at 3");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 3");
   }
 
   @Test
-  void i_underTheOlderProtocolANearMarkerIsProven() {
+  void markerElsewhere_underTheOlderProtocolANearMarkerIsProven() {
     losses(
         WrittenHistory.of(
             """
@@ -204,11 +204,11 @@ class MarkerJudgeTest {
             1 commit p1 e0 *.
             2 plain  p- e- **
             """),
-        "I: 1 lacks the end of p1 0..0 at 1");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void i_underTheOlderProtocolAGapMayHideAnotherEnd() {
+  void markerElsewhere_underTheOlderProtocolAGapMayHideAnotherEnd() {
     losses(
         WrittenHistory.of(
             """
@@ -216,11 +216,11 @@ class MarkerJudgeTest {
             2 commit p1 e0 *.
             3 plain  p- e- **
             """),
-        "I: 1 lacks the end of p1 0..0 at 1,2?");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1,2?");
   }
 
   @Test
-  void i_theCoordinatorsWordProvesWhatAGapLeavesOpen() {
+  void markerElsewhere_theCoordinatorsWordProvesWhatAGapLeavesOpen() {
     losses(
         WrittenHistory.of(
                 """
@@ -239,11 +239,11 @@ class MarkerJudgeTest {
                             List.of(),
                             OptionalLong.empty(),
                             OptionalLong.empty()))),
-        "I: 1 lacks the end of p1 0..0 at 2");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 2");
   }
 
   @Test
-  void i_theLaterMarkerOfTheProducerOnTheLateReplicaDecidesNothing() {
+  void markerElsewhere_theLaterMarkerOfTheProducerOnTheLateReplicaDecidesNothing() {
     losses(
         WrittenHistory.of(
             """
@@ -252,11 +252,11 @@ class MarkerJudgeTest {
             2 data   p1 e1 **
             3 commit p1 e2 **
             """),
-        "I: 1 lacks the end of p1 0..0 at 1");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void i_oneWitnessIsEnough() {
+  void markerElsewhere_oneWitnessIsEnough() {
     losses(
         WrittenHistory.of(
             """
@@ -265,13 +265,13 @@ class MarkerJudgeTest {
             2 data   p1 e1 ***
             3 commit p1 e2 ***
             """),
-        "I: 1 lacks the end of p1 0..0 at 1");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1");
   }
 
-  // j: a gravestone, and Q has data but no full marker
+  // A gravestone, and Q has data but no full marker
 
   @Test
-  void j_aGravestoneBesideDataOnTheSameReplica() {
+  void onlyEmptyBatch_aGravestoneBesideDataOnTheSameReplica() {
     WrittenHistory history =
         WrittenHistory.of(
             """
@@ -279,12 +279,12 @@ class MarkerJudgeTest {
             1 abort p1 e1 ooo
             2 plain p- e- ***
             """);
-    losses(history, "J: 1 lacks the end of p1 0..0 at 1");
+    losses(history, "ONLY_EMPTY_BATCH: 1 lacks the end of p1 0..0 at 1");
     assertEquals(List.of(3L, 0L, 3L), history.lastStableOffsets());
   }
 
   @Test
-  void j_aGravestoneBehindAGapMayBeOfAFenceThatClosedALaterTransaction() {
+  void onlyEmptyBatch_aGravestoneBehindAGapMayBeOfAFenceThatClosedALaterTransaction() {
     losses(
         WrittenHistory.of(
             """
@@ -292,11 +292,11 @@ class MarkerJudgeTest {
             3 abort p1 e1 ooo
             4 plain p- e- ***
             """),
-        "J: 1 lacks the end of p1 0..0 at 1-2,3?");
+        "ONLY_EMPTY_BATCH: 1 lacks the end of p1 0..0 at 1-2,3?");
   }
 
   @Test
-  void j_underProtocol2AGravestoneOneAboveIsOfJustThatData() {
+  void onlyEmptyBatch_underProtocol2AGravestoneOneAboveIsOfJustThatData() {
     losses(
         WrittenHistory.of(
             """
@@ -305,11 +305,11 @@ class MarkerJudgeTest {
             4 data   p1 e1 ***
             5 commit p1 e2 ***
             """),
-        "J: 1 lacks the end of p1 0..0 at 3");
+        "ONLY_EMPTY_BATCH: 1 lacks the end of p1 0..0 at 3");
   }
 
   @Test
-  void j_aGravestoneOnlyOnAnother() {
+  void onlyEmptyBatch_aGravestoneOnlyOnAnother() {
     losses(
         WrittenHistory.of(
             """
@@ -317,11 +317,11 @@ class MarkerJudgeTest {
             1 abort p1 e0 o.
             2 plain p- e- **
             """),
-        "J: 1 lacks the end of p1 0..0 at 1");
+        "ONLY_EMPTY_BATCH: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void j_underTheOlderProtocolAGravestoneBehindAGapMayBeOfALaterTransaction() {
+  void onlyEmptyBatch_underTheOlderProtocolAGravestoneBehindAGapMayBeOfALaterTransaction() {
     losses(
         WrittenHistory.of(
             """
@@ -329,11 +329,11 @@ class MarkerJudgeTest {
             2 abort p1 e0 oo
             3 plain p- e- **
             """),
-        "J: 1 lacks the end of p1 0..0 at 1,2?");
+        "ONLY_EMPTY_BATCH: 1 lacks the end of p1 0..0 at 1,2?");
   }
 
   @Test
-  void j_aFullMarkerOnTheReplicaMakesItHealthy() {
+  void onlyEmptyBatch_aFullMarkerOnTheReplicaMakesItHealthy() {
     healthy(
         WrittenHistory.of(
             """
@@ -343,33 +343,33 @@ class MarkerJudgeTest {
             """));
   }
 
-  // k: nobody has the end
+  // Nobody has the end
 
   @Test
-  void k_anotherReplicaHasRemovedTheDataSoItHadSeenTheEnd() {
+  void endGone_anotherReplicaHasRemovedTheDataSoItHadSeenTheEnd() {
     losses(
         WrittenHistory.of(
             """
             0 data  p1 e0 .*
             3 plain p- e- **
             """),
-        "K_REMOVED: 1 lacks the end of p1 0..0 at 1-2?");
+        "DATA_REMOVED: 1 lacks the end of p1 0..0 at 1-2?");
   }
 
   @Test
-  void k_anotherReplicaHasRemovedSomeOfTheData() {
+  void endGone_anotherReplicaHasRemovedSomeOfTheData() {
     losses(
         WrittenHistory.of(
             """
             0-1 data  p1 e0 -*
             3   plain p- e- **
             """),
-        "K_REMOVED: 0 lacks the end of p1 0..1 at 2",
-        "K_REMOVED: 1 lacks the end of p1 0..1 at 2");
+        "DATA_REMOVED: 0 lacks the end of p1 0..1 at 2",
+        "DATA_REMOVED: 1 lacks the end of p1 0..1 at 2");
   }
 
   @Test
-  void k_theOnlyGapNamesTheOffset() {
+  void endGone_theOnlyGapNamesTheOffset() {
     losses(
         WrittenHistory.of(
             """
@@ -377,11 +377,11 @@ class MarkerJudgeTest {
             2 data   p1 e1 **
             3 commit p1 e2 **
             """),
-        "K_EPOCH_BUMP: 1 lacks the end of p1 0..0 at 1");
+        "EPOCH_RAISED: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void k_anEpochBumpWithoutAMarkerIsProofByItself() {
+  void endGone_anEpochBumpWithoutAMarkerIsProofByItself() {
     losses(
         WrittenHistory.of(
             """
@@ -389,12 +389,12 @@ class MarkerJudgeTest {
             2 data   p1 e1 **
             3 commit p1 e2 **
             """),
-        "K_EPOCH_BUMP: 0 lacks the end of p1 0..0 at 1",
-        "K_EPOCH_BUMP: 1 lacks the end of p1 0..0 at 1");
+        "EPOCH_RAISED: 0 lacks the end of p1 0..0 at 1",
+        "EPOCH_RAISED: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void k_anEndThatDoesNotFitIsALaterTransactions() {
+  void endGone_anEndThatDoesNotFitIsALaterTransactions() {
     losses(
         WrittenHistory.of(
             """
@@ -402,11 +402,11 @@ class MarkerJudgeTest {
             4 commit p1 e2 **
             5 plain  p- e- **
             """),
-        "K_EPOCH_BUMP: 1 lacks the end of p1 0..0 at 1-3?");
+        "EPOCH_RAISED: 1 lacks the end of p1 0..0 at 1-3?");
   }
 
   @Test
-  void k_withoutAGapThereWasNoMarker() {
+  void endGone_withoutAGapThereWasNoMarker() {
     healthy(
         WrittenHistory.of(
             """
@@ -418,7 +418,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void k_dataAfterTheAbortOfItsOwnEpochIsTheOldHangingBug() {
+  void endGone_dataAfterTheAbortOfItsOwnEpochIsTheOldHangingBug() {
     WrittenHistory history =
         WrittenHistory.of(
             """
@@ -447,19 +447,19 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void k_theIndexOfOneBeginsEarlierForTheSameAbort() {
+  void endGone_theIndexOfOneBeginsEarlierForTheSameAbort() {
     losses(
         twoIndexesForOneAbort("3-6 plain p- e- **"),
-        "K_INDEX: 1 lacks the end of p1 0..0 at 1-2,7?");
+        "INDEXES_DIFFER: 1 lacks the end of p1 0..0 at 1-2,7?");
   }
 
   @Test
-  void k_withoutAGapForAnEndTheOtherHasCopiedAHalfCleanedTransaction() {
+  void endGone_withoutAGapForAnEndTheOtherHasCopiedAHalfCleanedTransaction() {
     healthy(twoIndexesForOneAbort("1-7 plain p- e- **"));
   }
 
   @Test
-  void k_aThirdWithoutTheDataAndWithTheEarlyEntryHasCleanedItAsAborted() {
+  void endGone_aThirdWithoutTheDataAndWithTheEarlyEntryHasCleanedItAsAborted() {
     healthy(
         WrittenHistory.of(
                 """
@@ -483,7 +483,7 @@ class MarkerJudgeTest {
             1 abort p1 e2 *.
             2 plain p- e- **
             """),
-        "I: 1 lacks the end of p1 0..0 at 1");
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
@@ -496,7 +496,7 @@ class MarkerJudgeTest {
             4 data   p1 e2 **
             5 commit p1 e3 **
             """),
-        "K_EPOCH_BUMP: 1 lacks the end of p1 0..0 at 1-2?");
+        "EPOCH_RAISED: 1 lacks the end of p1 0..0 at 1-2?");
   }
 
   @Test
@@ -508,13 +508,13 @@ class MarkerJudgeTest {
             3 abort  p1 e2 **
             5 commit p1 e3 **
             """),
-        "K_EPOCH_BUMP: 1 lacks the end of p1 0..0 at 1-2?");
+        "EPOCH_RAISED: 1 lacks the end of p1 0..0 at 1-2?");
   }
 
-  // l: the marker lies past Q's log end
+  // The marker lies past Q's log end
 
   @Test
-  void l_whileAllPastItHaveTheMarkerItIsOnlyBehind() {
+  void beyondLogEnd_whileAllPastItHaveTheMarkerItIsOnlyBehind() {
     healthy(
         WrittenHistory.of(
                 """
@@ -526,7 +526,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void l_onceOneLacksItItIsAtRisk() {
+  void beyondLogEnd_onceOneLacksItItIsAtRisk() {
     losses(
         WrittenHistory.of(
                 """
@@ -535,11 +535,11 @@ class MarkerJudgeTest {
                 2 plain p- e- *.*
                 """)
             .ends(3, 1, 3),
-        "L_AT_RISK: 1 lacks the end of p1 0..0 at 1");
+        "AT_RISK: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void l_onceNobodyHasItItIsGone() {
+  void beyondLogEnd_onceNobodyHasItItIsGone() {
     losses(
         WrittenHistory.of(
                 """
@@ -547,11 +547,11 @@ class MarkerJudgeTest {
                 2 plain p- e- *.*
                 """)
             .ends(3, 1, 3),
-        "L_GONE: 1 lacks the end of p1 0..0 at 1");
+        "GONE_BEFORE_CATCH_UP: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void l_aGravestonePastTheEndClosesNothingEither() {
+  void beyondLogEnd_aGravestonePastTheEndClosesNothingEither() {
     losses(
         WrittenHistory.of(
                 """
@@ -560,11 +560,11 @@ class MarkerJudgeTest {
                 2 plain p- e- *.*
                 """)
             .ends(3, 1, 3),
-        "L_GONE: 1 lacks the end of p1 0..0 at 1");
+        "GONE_BEFORE_CATCH_UP: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void l_aLogStartTakesDataAwayButEndsNoTransaction() {
+  void beyondLogEnd_aLogStartTakesDataAwayButEndsNoTransaction() {
     losses(
         WrittenHistory.of(
                 """
@@ -574,11 +574,11 @@ class MarkerJudgeTest {
                 """)
             .starts(1, 0, 1)
             .ends(3, 1, 3),
-        "L_GONE: 1 lacks the end of p1 0..0 at 1");
+        "GONE_BEFORE_CATCH_UP: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void l_aLogStartAboveItsEndEmptiesTheReplica() {
+  void beyondLogEnd_aLogStartAboveItsEndEmptiesTheReplica() {
     healthy(
         WrittenHistory.of(
                 """
@@ -591,7 +591,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void l_aLaterMarkerEndsATransactionOfWhichTheLogStartHasTakenTheData() {
+  void beyondLogEnd_aLaterMarkerEndsATransactionOfWhichTheLogStartHasTakenTheData() {
     healthy(
         WrittenHistory.of(
                 """
@@ -605,7 +605,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void l_aLaterMarkerIsNoCureWhereTheDataStays() {
+  void beyondLogEnd_aLaterMarkerIsNoCureWhereTheDataStays() {
     losses(
         WrittenHistory.of(
                 """
@@ -616,11 +616,11 @@ class MarkerJudgeTest {
                 """)
             .starts(1, 0, 0)
             .ends(4, 1, 4),
-        "L_AT_RISK: 1 lacks the end of p1 0..0 at 1");
+        "AT_RISK: 1 lacks the end of p1 0..0 at 1");
   }
 
   @Test
-  void l_aMarkerIsNeededForATransactionBelowTheLogStartToo() {
+  void beyondLogEnd_aMarkerIsNeededForATransactionBelowTheLogStartToo() {
     losses(
         WrittenHistory.of(
                 """
@@ -630,13 +630,13 @@ class MarkerJudgeTest {
                 """)
             .starts(1, 0, 1)
             .ends(3, 1, 3),
-        "L_AT_RISK: 1 lacks the end of p1 0..0 at 1");
+        "AT_RISK: 1 lacks the end of p1 0..0 at 1");
   }
 
-  // m: nobody has decided it
+  // Nobody has decided it
 
   @Test
-  void m_openOnAllIsNoDivergence() {
+  void openOnAll_openOnAllIsNoDivergence() {
     WrittenHistory history =
         WrittenHistory.of(
             """
@@ -650,7 +650,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void m_dataAfterTheAbortOfItsEpochHangsOnAll() {
+  void openOnAll_dataAfterTheAbortOfItsEpochHangsOnAll() {
     WrittenHistory history =
         WrittenHistory.of(
             """
@@ -665,7 +665,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void m_aReplicaThatEndsBeforeTheDataHasNotRemovedIt() {
+  void openOnAll_aReplicaThatEndsBeforeTheDataHasNotRemovedIt() {
     healthy(
         WrittenHistory.of(
                 """
@@ -677,7 +677,7 @@ class MarkerJudgeTest {
   }
 
   @Test
-  void m_aReplicaThatStartsAfterTheDataHasNotRemovedIt() {
+  void openOnAll_aReplicaThatStartsAfterTheDataHasNotRemovedIt() {
     healthy(
         WrittenHistory.of(
                 """
@@ -687,10 +687,10 @@ class MarkerJudgeTest {
             .starts(0, 3));
   }
 
-  // q: damage
+  // Damage
 
   @Test
-  void q_damageMayHideTheMarker() {
+  void hiddenByDamage_damageMayHideTheMarker() {
     losses(
         WrittenHistory.of(
                 """
@@ -699,7 +699,7 @@ class MarkerJudgeTest {
                 2 plain  p- e- **
                 """)
             .damaged(1, 1, 1),
-        "Q: 1 lacks the end of p1 0..0 at 1");
+        "HIDDEN_BY_DAMAGE: 1 lacks the end of p1 0..0 at 1");
   }
 
   // Several producers, several transactions
@@ -718,7 +718,7 @@ class MarkerJudgeTest {
             6 commit p3 e1 **
             7 abort  p2 e7 **
             """);
-    losses(history, "I: 1 lacks the end of p1 0..0 at 4");
+    losses(history, "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 4");
     assertEquals(
         List.of("p1 0..0 ABORTED", "p2 1..1 COMMITTED", "p3 3..3 COMMITTED", "p2 5..5 ABORTED"),
         history.outcomes());
@@ -737,7 +737,7 @@ class MarkerJudgeTest {
             4 data   p1 e0 **
             5 commit p1 e0 **
             """);
-    losses(history, "I: 1 lacks the end of p1 2..2 at 3");
+    losses(history, "MARKER_ELSEWHERE: 1 lacks the end of p1 2..2 at 3");
     assertEquals(
         List.of("p1 0..0 COMMITTED", "p1 2..2 ABORTED", "p1 4..4 COMMITTED"), history.outcomes());
   }
@@ -808,6 +808,6 @@ class MarkerJudgeTest {
                 """
                     .formatted(base, base + 2, base + 3))
             .starts(base, base),
-        "I: 1 lacks the end of p1 %d..%d at %d".formatted(base, base, base + 2));
+        "MARKER_ELSEWHERE: 1 lacks the end of p1 %d..%d at %d".formatted(base, base, base + 2));
   }
 }

@@ -62,7 +62,9 @@ class CoordinatorAgainstLogsTest {
     assertEquals(Verdict.CONSISTENT, report.verdict());
   }
 
-  /** Law G holds even against a coordinator's log that has nothing to do with the partition. */
+  /**
+   * The gap law holds even against a coordinator's log that has nothing to do with the partition.
+   */
   @Test
   void aReplicaIsNeverSaidToHaveMissedWhatItHasNoGapFor() {
     AtomicInteger missed = new AtomicInteger();

@@ -25,8 +25,8 @@ import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Verdict;
 
 /**
- * Rows r and s of table 5.2: a last stable offset that differs, or that a cleaner has passed, has a
- * finding or a reason.
+ * Rows "ended but open" and "open without a reason" of table 5.2: a last stable offset that
+ * differs, or that a cleaner has passed, has a finding or a reason.
  */
 class StuckReplicaTest {
   private static final int HISTORIES = Integer.getInteger("logdiff.histories", 150);

@@ -185,7 +185,7 @@ record TableRows(
     if (place.last() < column.logStartOffset()) {
       return Fate.BELOW_LOG_START;
     }
-    // Laws T and M: a cleaner removes a tombstone or marker only after the records that it ends.
+    // A cleaner removes a tombstone or marker only after the records that it ends.
     boolean hasRecords =
         !loss.isOfReplacedRecords()
             && records.stream().anyMatch(offset -> forecasts.get(replica).get(offset).isPresent());

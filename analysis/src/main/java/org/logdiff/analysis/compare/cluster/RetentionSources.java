@@ -18,8 +18,23 @@ import org.logdiff.analysis.plan.NeededFact.Source;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
- * Works out a partition's delete.retention.ms over time, and the source of each value. The letters
- * are rows of the table of sources in docs/internals/semantics.md, 5.7.
+ * Works out a partition's delete.retention.ms over time, and the source of each value.
+ *
+ * <p>For each broker that led during an absence, the first source that applies gives the value:
+ *
+ * <ul>
+ *   <li>Known: the metadata log sets it for the topic or the brokers.
+ *   <li>Known: a line of the text logs sets it for the topic. It may have held from the line
+ *       before.
+ *   <li>Known: the topic sets none, and the broker has logged its own value before the outage.
+ *   <li>Known: the operator states it with {@code --config K=V}.
+ *   <li>Seen later, so it may have been raised: in the broker's properties file, in its answer, at
+ *       its next start, or by {@link DeleteHorizons}.
+ *   <li>Only likely: Kafka's default.
+ * </ul>
+ *
+ * <p>An absence has the shortest value that was in force during it, or is known to have been up to
+ * 10 s before it.
  */
 final class RetentionSources {
   private static final long EVER = Long.MIN_VALUE;
@@ -66,7 +81,7 @@ final class RetentionSources {
     LoggedRetention topic = logs.orElseThrow().retention();
     List<Period> ofBrokers = nodes.stream().flatMap(node -> ofBroker(node).stream()).toList();
     List<Period> all = new ArrayList<>();
-    for (LoggedRetention.Period each : topic.periods(mayLackLines)) { // b
+    for (LoggedRetention.Period each : topic.periods(mayLackLines)) {
       all.addAll(
           each.valueMs().isPresent()
               ? List.of(logged(each))
@@ -90,17 +105,17 @@ final class RetentionSources {
     ConfigValue present = configuration.last(Optional.empty()).value(DELETE_RETENTION_MS);
     long untilMs = topic.knownSinceMs();
     List<Period> periods = new ArrayList<>();
-    Source source = Source.ASSUMPTION; // f
+    Source source = Source.ASSUMPTION;
     if (configuration.statedForTopic(DELETE_RETENTION_MS).isPresent()) {
-      source = Source.OPERATOR; // d
-    } else if (topic.beginsWithStart(brokers, LONGEST_RESTART_MS)) { // e
+      source = Source.OPERATOR;
+    } else if (topic.beginsWithStart(brokers, LONGEST_RESTART_MS)) {
       periods.add(new Period(EVER, untilMs, present.asLong(), Source.PRESENT_SETTING));
       untilMs -= LONGEST_RESTART_MS;
     } else if (topic.isEmpty()
         && !brokers.isEmpty()
         && recordedSinceMs == FOR_EVER
         && configuration.areOwnSettingsKnown()) {
-      source = Source.PRESENT_SETTING; // e: on ZooKeeper, only a change of the topic is logged
+      source = Source.PRESENT_SETTING; // on ZooKeeper, only a change of the topic is logged
     }
     periods.add(new Period(EVER, untilMs, present.asLong(), source));
     periods.addAll(within(ofBrokers, EVER, untilMs));
@@ -118,7 +133,7 @@ final class RetentionSources {
         long untilMs = i + 1 == values.size() ? FOR_EVER : values.get(i + 1).fromMs();
         List<Period> inForce =
             value.setting().isPresent()
-                ? List.of(new Period(EVER, FOR_EVER, value.asLong(), Source.EVIDENCE)) // a
+                ? List.of(new Period(EVER, FOR_EVER, value.asLong(), Source.EVIDENCE))
                 : ofBroker(node);
         for (Period each : inForce) {
           // Brokers apply a setting before any later ISR change of the same metadata log. So only a
@@ -139,8 +154,7 @@ final class RetentionSources {
     Optional<LoggedRetention> all = logs.map(LoggedHistory::brokerRetention);
     Optional<LoggedRetention> own = all.map(each -> each.of(node)).filter(each -> !each.isEmpty());
     List<Period> periods = new ArrayList<>();
-    own.ifPresent(
-        lines -> lines.periods(mayLackLines).forEach(each -> periods.add(logged(each)))); // c
+    own.ifPresent(lines -> lines.periods(mayLackLines).forEach(each -> periods.add(logged(each))));
     // A line whose broker is unknown may be this broker's.
     all.ifPresent(
         lines ->
@@ -161,7 +175,7 @@ final class RetentionSources {
             .min(Long::compare)
             .orElseGet(
                 () -> configuration.at(Optional.of(node), EVER).longValue(DELETE_RETENTION_MS));
-    Source source = // d, e, f
+    Source source =
         stated.isPresent()
             ? Source.OPERATOR
             : given.isPresent() || own.isPresent() ? Source.PRESENT_SETTING : Source.ASSUMPTION;
@@ -185,7 +199,7 @@ final class RetentionSources {
                     each.fromMs(),
                     each.untilMs(),
                     stated.map(ConfigValue::asLong).orElse(likelyMs),
-                    stated.isPresent() ? Source.OPERATOR : Source.ASSUMPTION)) // d, f
+                    stated.isPresent() ? Source.OPERATOR : Source.ASSUMPTION))
         .toList();
   }
 

@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.diagnosis;
 
 /**
  * Old bugs of Kafka's cleaner that remove a marker while data of its transaction is left, against
- * law M (docs/internals/semantics.md, section 3). Which versions have the fix was read from the
- * jars of kafka_2.12 and kafka_2.13 2.2.0 to 3.2.1.
+ * the marker law (docs/internals/semantics.md, section 3). Which versions have the fix was read
+ * from the jars of kafka_2.12 and kafka_2.13 2.2.0 to 3.2.1.
  */
 enum CleanerBug {
   /** Which transactions have data left was forgotten from one group of segments to the next. */

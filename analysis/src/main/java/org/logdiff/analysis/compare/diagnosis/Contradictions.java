@@ -74,7 +74,7 @@ public final class Contradictions {
   private boolean isOfLostEnd(TransactionPart part, int replica, boolean isCommit) {
     return transactions
         .lossOfWhole(part, replica)
-        .filter(loss -> loss.row() != MarkerCase.Q)
+        .filter(loss -> loss.row() != MarkerCase.HIDDEN_BY_DAMAGE)
         .filter(
             loss ->
                 loss.transaction()

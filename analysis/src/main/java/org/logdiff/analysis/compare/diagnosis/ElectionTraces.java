@@ -33,6 +33,9 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * it, where one that has it stopped just at the new epoch, or where the others show a truncation.
  * {@code unclean.leader.election.enable} only ranks: where it is true, a possible unclean election
  * makes the finding disputed-value; where it is false, that cause is listed last.
+ *
+ * <p>A replica that lacks the value, and has run without a restart since before the election, is
+ * evidence against that election.
  */
 public final class ElectionTraces {
   /** What speaks for such an election, the weakest first. */

@@ -7,6 +7,10 @@ import org.logdiff.analysis.report.Words;
 /**
  * What must have gone wrong in Kafka if transactions had certain outcomes. Each event counts once.
  *
+ * <p>A record that is at risk, is hidden by damage, or has yet to be fetched is no fault. A lost
+ * marker counts as much as a lost tombstone, unless the replica's producer snapshot shows that the
+ * transaction was open when the replica stopped.
+ *
  * @param ruledOut markers and tombstones that a replica would have missed while it was in the ISR
  * @param markers that replicas would have missed
  * @param tombstones likewise

@@ -13,7 +13,10 @@ import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.MissedEnd;
 
-/** The faults that explain a key under some outcomes (docs/internals/semantics.md, 5.1 f). */
+/**
+ * The faults that explain a key under some outcomes (docs/internals/semantics.md, "Unproven
+ * outcomes").
+ */
 final class KeyFaults {
   private final Outages outages;
   private final PartitionTransactions transactions;

@@ -60,8 +60,8 @@ public final class LostEnds {
    * half-cleaned ABORT leaves the same.
    */
   public static boolean counts(MarkerLoss loss, OutcomeDecisions decisions) {
-    return loss.row() != MarkerCase.Q
-        && (loss.row() != MarkerCase.K_INDEX
+    return loss.row() != MarkerCase.HIDDEN_BY_DAMAGE
+        && (loss.row() != MarkerCase.INDEXES_DIFFER
             || (decisions.settled(loss.part()).orElse(false)
                 && decisions
                     .of(loss.part())
@@ -74,7 +74,7 @@ public final class LostEnds {
 
   /** Whether the replica lacks a marker whatever the outcome was, and whatever the keys show. */
   public static boolean isProven(MarkerLoss loss) {
-    return PartitionTransactions.isCertain(loss) && loss.row() != MarkerCase.K_INDEX;
+    return PartitionTransactions.isCertain(loss) && loss.row() != MarkerCase.INDEXES_DIFFER;
   }
 
   /** The replicas with a loss that {@link #counts}. */
@@ -160,7 +160,7 @@ public final class LostEnds {
   }
 
   private MarkerPlace place(MarkerLoss loss, OffsetRanges tombstones) throws IOException {
-    if (loss.isExact() && loss.row() != MarkerCase.K_REMOVED) {
+    if (loss.isExact() && loss.row() != MarkerCase.DATA_REMOVED) {
       long offset = loss.candidates().ranges().get(0).first();
       return new MarkerPlace(
           loss.candidates(), loss.candidates(), offset, List.of(), List.of(), null);

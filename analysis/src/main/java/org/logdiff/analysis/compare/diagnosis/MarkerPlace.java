@@ -26,8 +26,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * DeletedSegments}): its marker is the transaction's end in all rows of section 5.2, observed where
  * a replica's marker would be, and what else lies in such segments can have been no marker. They
  * are read only if an end is missing or an outcome unproven, and what was cut off with another
- * lineage is not believed. To a replica that is behind they are of no use: nobody fetches from them
- * (l).
+ * lineage is not believed. To a replica that is behind they are of no use: nobody fetches from
+ * them.
  *
  * <p>Else candidates are the gaps after the data and before the producer's next batch, but for
  * those where a lost tombstone was for certain. Narrowed by:
@@ -46,6 +46,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *
  * <p>What is left of a marker takes precedence over the second guess if it was written while the
  * coordinator ended this transaction. No offset is given to two markers.
+ *
+ * <p>If only a producer snapshot shows the transaction, its records may be of several transactions,
+ * so the marker's offset is an assumption.
  *
  * @param possible all candidates, before an assumption narrows them
  * @param offset the only one, or the likeliest under the assumptions; null if several remain

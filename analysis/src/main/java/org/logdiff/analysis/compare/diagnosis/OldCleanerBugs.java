@@ -38,8 +38,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
  *       the lowest candidate.
  * </ul>
  *
- * <p>On all replicas at once such a bug leaves the transaction open on all (5.2, m), and nothing
- * differs.
+ * <p>On all replicas at once such a bug leaves the transaction open on all (table 5.2, "open on
+ * all"), and nothing differs.
  */
 public final class OldCleanerBugs {
   private final PartitionContext context;

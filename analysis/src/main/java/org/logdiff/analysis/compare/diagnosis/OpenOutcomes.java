@@ -24,6 +24,21 @@ import org.logdiff.analysis.transaction.TransactionPart;
 /**
  * Replicas that are at fault by only one outcome of a transaction that nothing proves. That is no
  * finding, but none of them is a source to rebuild from.
+ *
+ * <p>A question about a replica is open in four cases:
+ *
+ * <ul>
+ *   <li>Under the other outcome it would wrongly lack a value, and its own history can explain
+ *       that.
+ *   <li>It would lack a tombstone under one outcome, and the COMMIT under the other.
+ *   <li>It had an outage, and a value of it is excused only by an aborted record that the other
+ *       replica's cleaner has not reached.
+ *   <li>A value of it is excused only by a gap in an aborted transaction, and all replicas with
+ *       that value had an outage in which they can have missed a tombstone.
+ * </ul>
+ *
+ * <p>If an unseen outage of another replica could explain a differing key, a lost marker names the
+ * assumption that there was none.
  */
 final class OpenOutcomes {
   private final PartitionContext context;

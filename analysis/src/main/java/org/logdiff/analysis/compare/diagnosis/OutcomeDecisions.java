@@ -24,8 +24,23 @@ import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
  * Decides the outcomes of the transactions that nothing proves, by the table {@code OutcomeRules}
- * (docs/internals/semantics.md, 5.1 f). One outcome bears on the keys of the next, so the table is
- * applied in a few rounds.
+ * (docs/internals/semantics.md, "Unproven outcomes"). One outcome bears on the keys of the next, so
+ * the table is applied in a few rounds.
+ *
+ * <p>The keys decide only if a marker is certainly lost, or if a replica covers the transaction's
+ * data and has none of it. Up to six transactions are tried in combination. After 1,000 sets, a
+ * further set is combined only if it has a transaction that was in none of them. An outcome is
+ * ruled out if it implies the loss of a marker that the replica cannot have missed.
+ *
+ * <p>If the outcomes differ by at most one fault, the timestamps in the coordinator's log decide
+ * first, then the keys, and then the replica's own marker. The other outcome stays an alternative
+ * cause. A replica whose own marker contradicts the chosen outcome has lost a marker.
+ *
+ * <p>If a replica lacks the data but has an older record of one of its keys, that proves an ABORT,
+ * because a COMMIT would have superseded that record. If the replica may have missed both the value
+ * and a later tombstone, the ABORT is only more likely. The keys do not decide if the same replica
+ * has also lost a tombstone outside any open transaction, because these keys may have lost
+ * tombstones too. An older value on another replica speaks for an ABORT even then.
  */
 public final class OutcomeDecisions {
   private static final int ROUNDS = 3;

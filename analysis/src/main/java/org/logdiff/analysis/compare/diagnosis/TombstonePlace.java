@@ -39,6 +39,11 @@ import org.logdiff.format.privacy.Shown;
  * the last covers all others if there are more. Then the finding says so, and no offset is taken
  * for exact ({@code Candidates}).
  *
+ * <p>The offsets of the value's own batch are no candidates, because a batch is replicated whole.
+ * They remain if the log has no other gap, so that this rule never rules out a cause. The last stop
+ * counts only if the ISR's history has one absence that fits. The text logs do not count if a gap
+ * in them can hide another outage, or a copy from a replica with the same loss.
+ *
  * @param possible all candidates, before an assumption narrows them
  * @param within candidates within the log of the replica that lost it
  * @param beyond candidates at or past its log end

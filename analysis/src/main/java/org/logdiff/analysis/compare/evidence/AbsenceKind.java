@@ -6,9 +6,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What is known of one absence from the ISR, what that proves, and what it only suggests. The
- * letters are the rows of the table of absences in docs/internals/semantics.md, 5.7. {@link
- * AbsenceKinds} chooses the row.
+ * What is known of one absence from the ISR, what that proves, and what it only suggests
+ * (docs/internals/semantics.md, 5.7). {@link AbsenceKinds} chooses the kind.
  *
  * <p>A cleaner stays below the high watermark, so it reaches a record that a replica lacks only
  * after that replica has left the ISR. It then keeps a tombstone or a marker for {@code
@@ -16,21 +15,21 @@ import java.util.stream.Collectors;
  * Cleaner.cleanSegments}, Kafka 4.4.0.
  */
 enum AbsenceKind {
-  /** Row a: no record is missing at the offsets that the replica fetched in this absence. */
+  /** No record is missing at the offsets that the replica fetched in this absence. */
   NO_OFFSET_MISSING(Proves.NO_LOSS, Suggests.NOTHING),
-  /** Row b: it was shorter than a delete.retention.ms that is known to have been in force. */
+  /** It was shorter than a delete.retention.ms that is known to have been in force. */
   SHORTER_THAN_KNOWN_RETENTION(Proves.NO_LOSS, Suggests.NOTHING),
-  /** Row c: it was shorter than ten minutes, and than a delete.retention.ms that was seen later. */
+  /** It was shorter than ten minutes, and than a delete.retention.ms that was seen later. */
   RESTART_UNDER_LATER_RETENTION(Proves.NOTHING, Suggests.ONLY_A_RESTART),
-  /** Row d: it was shorter than the most likely delete.retention.ms, such as Kafka's default. */
+  /** It was shorter than the most likely delete.retention.ms, such as Kafka's default. */
   SHORTER_THAN_ASSUMED_RETENTION(Proves.NOTHING, Suggests.NO_LOSS),
-  /** Row e: lines of the text logs are missing, and can hide a long absence or a low retention. */
+  /** Lines of the text logs are missing, and can hide a long absence or a low retention. */
   HIDDEN_BY_MISSING_LINES(Proves.NOTHING, Suggests.NOTHING),
-  /** Row f: the evidence shows the absence, but not when it began or ended. */
+  /** The evidence shows the absence, but not when it began or ended. */
   UNKNOWN_LENGTH(Proves.NOTHING, Suggests.LOSS),
-  /** Row g: it lasted as long as the known or most likely delete.retention.ms, or longer. */
+  /** It lasted as long as the known or most likely delete.retention.ms, or longer. */
   LONGER_THAN_RETENTION(Proves.NOTHING, Suggests.LOSS),
-  /** Row h: it was not over at the last change of the ISR that the evidence shows. */
+  /** It was not over at the last change of the ISR that the evidence shows. */
   NOT_OVER(Proves.NOTHING, Suggests.LOSS);
 
   /** Only this column may rule a cause out. */

@@ -10,6 +10,10 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * Chooses the {@link AbsenceKind} of each absence in a list of ISR changes. An absence is given by
  * the index of the event with which the node left the ISR, and by that of the event with which it
  * was back, or else the number of events.
+ *
+ * <p>The first that fits applies: no offset missing, shorter than a known retention, unknown
+ * length, not over. Otherwise the length decides. If something is lost although no absence
+ * outlasted the most likely retention, half of the longest absence is taken for the retention.
  */
 final class AbsenceKinds {
   private final PartitionContext context;

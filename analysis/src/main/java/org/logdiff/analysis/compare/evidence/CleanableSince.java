@@ -17,7 +17,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
 /**
  * Relates times to offsets, by the clocks of brokers and controllers only: producers' clocks may be
  * days off. No cleaner reaches an offset before its leader epoch began, nor before the transactions
- * that began below it have ended (law D). What it then removes stays for {@code
+ * that began below it have ended (the open-transaction law). What it then removes stays for {@code
  * delete.retention.ms} more, so the clocks may differ by as much.
  */
 final class CleanableSince {

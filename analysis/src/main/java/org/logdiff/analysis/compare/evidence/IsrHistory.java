@@ -12,6 +12,14 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * stays for {@code delete.retention.ms}, so a replica misses it only if it is out of the ISR for
  * that long. In an absence of any length it may have been rebuilt from the leader, which the
  * metadata does not always show.
+ *
+ * <p>A replica that was in the ISR when a transaction ended has its marker, unless it was later
+ * copied from one that lacked it. The leader in a metadata snapshot has every tombstone and marker
+ * of its leader epoch, however early that epoch began. So for a record of that epoch, any of the
+ * other replicas may be wrong from the start.
+ *
+ * <p>A trimmed metadata log has only the latest restarts, so they rank a cause no higher than the
+ * replicas' own files do. Time without a leader does not count towards such a restart.
  */
 final class IsrHistory {
 

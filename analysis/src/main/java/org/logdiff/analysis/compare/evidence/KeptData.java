@@ -19,7 +19,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
 /**
  * Records of transactions that a replica's cleaner has kept, though no COMMIT ends them there. A
  * cleaner stops at an open transaction and removes aborted records. So it has removed their marker
- * too early, or the transaction index has lost their entry: law M or A is broken.
+ * too early, or the transaction index has lost their entry: the marker law or the abort law is
+ * broken.
  */
 public final class KeptData {
   private final TransactionLedger ledger;

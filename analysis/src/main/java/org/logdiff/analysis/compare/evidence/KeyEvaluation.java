@@ -347,8 +347,8 @@ public final class KeyEvaluation {
   }
 
   /**
-   * Whether a replica that lacks a value is excused under a reading: by row c', or because its
-   * cleaner may have gone by what it has beyond a parting.
+   * Whether a replica that lacks a value is excused under a reading: by the row "superseded by
+   * aborted data", or because its cleaner may have gone by what it has beyond a parting.
    */
   boolean isExcused(int replica, long offset, AssumedOutcomes reading) {
     return ranges.get(replica).partsAtEnd() || hasExcuse(replica, offset, reading, any -> true);

@@ -23,8 +23,11 @@ import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.format.TopicPartition;
 
 /**
- * Where the lineages of replicas part (docs/internals/semantics.md, 5.3 n and 5.4), and so within
+ * Where the lineages of replicas part (docs/internals/semantics.md, 5.3 and 5.4), and so within
  * which offsets each replica's word counts.
+ *
+ * <p>A moved batch is no conflict, and neither is an entry of {@code leader-epoch-checkpoint} that
+ * the replica's own batches contradict.
  */
 public final class Lineage {
   private static final long NOWHERE = Long.MAX_VALUE;

@@ -15,6 +15,15 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
 /**
  * What earlier runs saw of a partition's leaders and ISR, as evidence. It only ever rules causes
  * out, and only if the cause would have happened within the observed time.
+ *
+ * <p>They are used if the files leave a partition undecided, or imply a loss on a replica that was
+ * observed in sync. The series begins at the last observation at which the offset was not yet
+ * committed, or at which a comparison found all replicas in the ISR and consistent. Without one,
+ * the first observation serves only if the logs have no offset for a lost record below its high
+ * watermark, or, for elections, if its leader epoch is that of the offset.
+ *
+ * <p>A finding that rests on them assumes that {@code delete.retention.ms} was not lower between
+ * two observations than at them.
  */
 public final class Observations {
   /** An absence is named in a finding only if its beginning and its end are known this well. */

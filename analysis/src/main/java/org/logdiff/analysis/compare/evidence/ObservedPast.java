@@ -12,6 +12,17 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
  * (docs/internals/semantics.md, 5.7). All replicas are complete when the series begins. Between two
  * observations anything can have happened that the leader epoch does not exclude: any replica can
  * have left the ISR, and can have been rebuilt from the leader.
+ *
+ * <p>So this follows every set of replicas that can lack something, and a cause must fit one:
+ *
+ * <ul>
+ *   <li>A replica can miss a record if it was last seen in the ISR {@code delete.retention.ms} ago,
+ *       less a quarter of that or 45 s, whichever is shorter, or if that setting is unknown.
+ *   <li>If the leader changed and its epoch rose by one, the election may have been unclean, unless
+ *       the earlier leader is still in the ISR and its broker has led some partition in one leader
+ *       epoch throughout.
+ *   <li>If the epoch rose by more, any replica may have been elected uncleanly.
+ * </ul>
  */
 final class ObservedPast {
 

@@ -23,6 +23,9 @@ import org.logdiff.analysis.transaction.TransactionLedger;
  * Who can have missed a tombstone or a marker: by the metadata and the brokers' text logs, by what
  * the operator states, by the observations of earlier runs, and else by the traces in the files
  * (docs/internals/semantics.md, 5.7).
+ *
+ * <p>If the evidence shows an absence that nothing rules out, a lack of traces does not count. A
+ * topic's description shows no absence, and neither do missing lines of the text logs.
  */
 public final class Outages {
 

@@ -389,6 +389,6 @@ public final class PartitionTransactions implements Outcomes {
 
   /** Whether a loss is certain, and not only hidden by damage or still to come. */
   public static boolean isCertain(MarkerLoss loss) {
-    return loss.row() != MarkerCase.Q && loss.row() != MarkerCase.L_AT_RISK;
+    return loss.row() != MarkerCase.HIDDEN_BY_DAMAGE && loss.row() != MarkerCase.AT_RISK;
   }
 }

@@ -17,6 +17,10 @@ import org.logdiff.format.batch.SegmentCursor;
 /**
  * The different records that replicas have at one offset.
  *
+ * <p>If only the value or the headers of one appended record differ, the logs have not diverged.
+ * The later offsets are then compared too, and a replica that alone differs from several others is
+ * probably wrong.
+ *
  * @param holders the names of the replicas that have each version, the largest group first
  */
 public record RecordVersions(long offset, List<List<String>> holders, Difference difference) {

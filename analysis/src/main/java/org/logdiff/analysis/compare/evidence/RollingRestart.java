@@ -12,6 +12,20 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
  * Whether the replicas' last stops look like a rolling restart. Every cluster has those, and each
  * leaves a producer snapshot on every replica, a new leader epoch, and short absences from the ISR.
  * So such traces speak neither for an outage nor for an unclean election. This only ranks causes.
+ *
+ * <p>A snapshot is no trace of an unclean election in these cases:
+ *
+ * <ul>
+ *   <li>The metadata log or the text logs have the election at its offset.
+ *   <li>Every replica stopped after the value, each at another offset.
+ *   <li>Most replicas lack the value, each of them stopped after it and shows no longer outage, and
+ *       they did not all stop within one transaction. Also, the previous case holds, or no replica
+ *       is behind and each other one stopped too or shows an outage. A missed ABORT is then listed
+ *       after the missed tombstone.
+ * </ul>
+ *
+ * <p>The last two cases do not apply if a replica has diverged or has the snapshots of two stops,
+ * or if an unclean election is recorded.
  */
 public final class RollingRestart {
   private record OpenTransaction(long producerId, long firstOffset) {}

@@ -24,7 +24,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
  * Transactions that a replica takes for committed, and that may have been aborted: their records
- * can have superseded true ones there (row c').
+ * can have superseded true ones there (row "superseded by aborted data").
  */
 final class TakenForCommitted {
   private static final int CANDIDATES = 1000;

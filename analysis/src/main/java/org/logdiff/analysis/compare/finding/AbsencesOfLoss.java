@@ -43,6 +43,11 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * decision. A metadata snapshot shows that a node was out of the ISR, but not since when.
  * Timestamps that lie before their leader epoch began are not times of writing, and are left out of
  * the finding.
+ *
+ * <p>Any absence can hide a copy from a leader that had an outage, or that may be such a copy
+ * itself. That leader need not have the loss today: it may have been rebuilt, or have compacted the
+ * transaction away. Up to three outages are listed. One of less than ten minutes is left out if
+ * another can have been 50 times as long.
  */
 public final class AbsencesOfLoss {
   private static final int TOLD = 3;

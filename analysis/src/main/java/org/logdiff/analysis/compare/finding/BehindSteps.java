@@ -12,7 +12,7 @@ import org.logdiff.analysis.transaction.MarkerCatchUp;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.TransactionEnd;
 
-/** Why an end marker past a replica's log end is at risk or gone: row l of table 5.2. */
+/** Why an end marker past a replica's log end is at risk or gone (table 5.2). */
 final class BehindSteps {
   private final PartitionContext context;
   private final MarkerCatchUp catchUp;
@@ -24,7 +24,7 @@ final class BehindSteps {
 
   List<Step> of(MarkerLoss loss) {
     List<Step> steps = new ArrayList<>();
-    steps.add(loss.row() == MarkerCase.L_GONE ? gone(loss) : atRisk(loss));
+    steps.add(loss.row() == MarkerCase.GONE_BEFORE_CATCH_UP ? gone(loss) : atRisk(loss));
     long end = loss.candidates().ranges().get(0).first();
     int leavingOpen = catchUp.leavingOpenBelowLogStart(loss.replica(), loss.part(), end);
     if (leavingOpen != 0) {

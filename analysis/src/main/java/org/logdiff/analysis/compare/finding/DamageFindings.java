@@ -37,7 +37,10 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
-/** Turns damaged stretches of logs into findings (docs/internals/semantics.md, 5.3 q). */
+/**
+ * Turns damaged stretches of logs into findings (docs/internals/semantics.md, 5.3, row "damaged
+ * log").
+ */
 final class DamageFindings {
   private final PartitionContext context;
   private final DamagedTails tails;

@@ -18,6 +18,12 @@ import org.logdiff.format.batch.SegmentCursor;
 /**
  * Finds the earlier settings that let a replica delete records which another one still has, and
  * tells a lasting retention from a short purge.
+ *
+ * <p>A setting is lasting if it was in force for an hour. A shorter one counts if the missing
+ * records end within ten minutes of the holder's first segment. It must also have been in force for
+ * five minutes, Kafka's default interval between retention checks, or else the holder must have
+ * deleted every record from before it. It does not count if the holder still has a segment that was
+ * due when the setting was made.
  */
 final class EarlierRetention {
   /** The default of log.retention.check.interval.ms. */

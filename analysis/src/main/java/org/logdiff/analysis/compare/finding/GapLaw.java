@@ -16,10 +16,10 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /**
- * Law G (docs/internals/semantics.md, section 3): between its log start and its log end, within the
- * leader epoch history that all share, a replica can have missed a marker or a tombstone only at an
- * offset where it has no record. All findings of a comparison pass through here. It reads the
- * replica's batch headers itself, and so trusts no rule.
+ * The gap law (docs/internals/semantics.md, section 3): between its log start and its log end,
+ * within the leader epoch history that all share, a replica can have missed a marker or a tombstone
+ * only at an offset where it has no record. All findings of a comparison pass through here. It
+ * reads the replica's batch headers itself, and so trusts no rule.
  *
  * @param ranges per replica
  */

@@ -31,7 +31,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 
 /** Findings about tombstones, with offsets, exhibits and reasons. */
 public final class KeyFindings {
-  /** Law T and V hold for cleaners in which these bugs are fixed. */
+  /** The tombstone law and the last-value law hold for cleaners in which these bugs are fixed. */
   static final List<String> CLEANER_ASSUMPTIONS =
       List.of(CommonAssumptions.CLEANERS_KEEP_TOMBSTONES);
 

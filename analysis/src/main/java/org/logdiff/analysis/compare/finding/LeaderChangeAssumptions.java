@@ -12,6 +12,9 @@ import org.logdiff.analysis.report.Finding;
 /**
  * Says in a finding that the other replicas are correct only if they share no lost marker.
  * Compaction can remove every trace of such a loss from the partition's own files.
+ *
+ * <p>The assumption is named if a partition with transactions skips a leader epoch that no evidence
+ * records.
  */
 final class LeaderChangeAssumptions {
   private static final String NO_MARKER_WAS_LOST =

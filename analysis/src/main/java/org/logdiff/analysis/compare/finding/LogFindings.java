@@ -32,8 +32,8 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Findings about logs as such (docs/internals/semantics.md, 5.3): gaps without a cleaner (p),
- * damage (q).
+ * Findings about logs as such (docs/internals/semantics.md, 5.3): gaps without a cleaner, and
+ * damage.
  */
 public final class LogFindings {
   private final PartitionContext context;
@@ -81,7 +81,7 @@ public final class LogFindings {
   }
 
   /**
-   * Row p: offsets that a replica lacks although nothing was ever cleaned.
+   * Row "gap without a cleaner": offsets that a replica lacks although nothing was ever cleaned.
    *
    * @param lacking per replica
    */

@@ -80,7 +80,8 @@ final class LogStarts {
     if (context.topic().equals(InternalTopic.CLUSTER_METADATA.topic())
         || context.cluster().configuration().isTiered().orElse(false)
         || context.replicas().stream()
-            .anyMatch(each -> each.inventory().has(EvidenceKind.REMOTE_SEGMENTS))) { // a
+            .anyMatch(each -> each.inventory().has(EvidenceKind.REMOTE_SEGMENTS))) {
+      // tiered or metadata log
       return gaps;
     }
     for (Replica replica : context.replicas()) {
@@ -96,7 +97,7 @@ final class LogStarts {
             Math.min(
                 replica.logStartOffset(),
                 context.ranges().get(context.replicas().indexOf(holder.get())).end());
-        if (first < end) { // b
+        if (first < end) { // leader starts there
           judge(replica, holder.get(), new OffsetRange(first, end - 1)).ifPresent(gaps::add);
         }
       }
@@ -165,7 +166,7 @@ final class LogStarts {
   private Optional<Gap> judge(Replica replica, Replica holder, OffsetRange offsets)
       throws IOException {
     RetentionOfStart retention = retentionOf(replica);
-    if (retention.isExplainedBySize()) { // c
+    if (retention.isExplainedBySize()) { // size limit kept
       return Optional.empty();
     }
     long newestMs = -1;
@@ -176,7 +177,7 @@ final class LogStarts {
       newestMs = hasData(batch) ? Math.max(newestMs, batch.maxTimestamp()) : newestMs;
     }
     long clusterMs = Objects.requireNonNullElse(placement.asOfMs(), 0L);
-    if (retention.hasExpired(newestMs, clusterMs)) { // d
+    if (retention.hasExpired(newestMs, clusterMs)) { // expired
       return Optional.empty();
     }
     EarlierRetention history =
@@ -185,25 +186,27 @@ final class LogStarts {
     // A change of settings dates the deletion. The time of a file may only be that of its last
     // copy.
     long atMs = earlier.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
-    if (retention.hasExpired(newestMs, atMs)) { // d
+    if (retention.hasExpired(newestMs, atMs)) { // expired
       return Optional.empty();
     }
     boolean hasSign = earlier.isPresent() || mayLackFiles(replica);
     if (!hasSign
         && (mayHaveShrunk(replica, holder, retention)
-            || looksLikeDeleteRecords(replica, holder, retention))) { // e, f
+            || looksLikeDeleteRecords(replica, holder, retention))) {
+      // size limit likely, recent DeleteRecords
       return Optional.empty();
     }
     List<String> assumptions = doubts(replica, holder, retention, earlier);
     boolean isUnknown =
         !hasSign && (retention.assumedSettings().isPresent() || retention.isSizeLimitUnknown());
     Proof proof = assumptions.isEmpty() && !isUnknown ? Proof.PROVEN : Proof.OPEN;
-    if (isUnknown && !mayBeForgottenPurge(history, retention)) { // h
+    if (isUnknown && !mayBeForgottenPurge(history, retention)) { // unknown retention
       proof = Proof.NONE;
-    } else if (earlier.filter(EarlierRetention.Settings::wereLasting).isPresent()) { // i
+    } else if (earlier.filter(EarlierRetention.Settings::wereLasting).isPresent()) {
+      // raised retention
       proof = Proof.EXPIRED;
       assumptions.clear();
-    } else if (!hasSign && history.mayBeUnrecorded()) { // j
+    } else if (!hasSign && history.mayBeUnrecorded()) { // possibly raised retention
       proof = Proof.WITHOUT_HISTORY;
       assumptions.add("the topic's retention was not raised after these records were written");
     }
@@ -268,7 +271,7 @@ final class LogStarts {
             || (isExact(holder) && holder.logEndOffset() >= other.logEndOffset()));
   }
 
-  /** Row k: what has to be assumed, and may well be false. */
+  /** Row "only assumed": what has to be assumed, and may well be false. */
   private List<String> doubts(
       Replica replica,
       Replica holder,

@@ -53,7 +53,7 @@ public final class MarkerFindings {
 
   private static final int RANGES_OF_DATA = 100;
 
-  /** What law M rests on. */
+  /** What the marker law rests on. */
   private static final List<String> ASSUMPTIONS =
       List.of(CommonAssumptions.INDEXES_WERE_INTACT, CommonAssumptions.CLEANERS_KEEP_MARKERS);
 
@@ -109,7 +109,7 @@ public final class MarkerFindings {
     KeyProgress progress =
         new KeyProgress(request, "judging the lost markers", ends.size(), "markers");
     for (MarkerLoss loss : transactions.losses()) {
-      if (loss.row() == MarkerCase.Q) {
+      if (loss.row() == MarkerCase.HIDDEN_BY_DAMAGE) {
         notes.add(
             new NotExamined(
                 context.name(loss.replica()),
@@ -182,7 +182,7 @@ public final class MarkerFindings {
       exhibits.snapshot(replica, place.showsOpen(), "shows the transaction open");
     }
     Detail detail = detail(kind.kind(), part, loss.replica(), place);
-    boolean isObserved = loss.row() == MarkerCase.I && loss.isExact();
+    boolean isObserved = loss.row() == MarkerCase.MARKER_ELSEWHERE && loss.isExact();
     return new FindingBuilder(
             kind.kind(),
             context.fingerprint(kind.kind(), replica, null, part.firstOffset()),
@@ -260,7 +260,7 @@ public final class MarkerFindings {
   /** Bugs can only have taken what the replica had received. */
   private List<OldCleanerBugs.Suspicion> suspicions(
       MarkerLoss loss, FindingKind kind, MarkerPlace place) {
-    if (loss.row() == MarkerCase.L_AT_RISK || loss.row() == MarkerCase.L_GONE) {
+    if (loss.row() == MarkerCase.AT_RISK || loss.row() == MarkerCase.GONE_BEFORE_CATCH_UP) {
       return List.of();
     }
     return bugs.of(loss.replica(), loss.part(), place.candidates().ranges(), isCommit(kind));

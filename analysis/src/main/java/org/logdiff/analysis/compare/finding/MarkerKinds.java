@@ -69,18 +69,20 @@ final class MarkerKinds {
   record Kind(FindingKind kind, Confidence confidence, List<Step> steps) {}
 
   Kind kind(MarkerLoss loss) {
-    if (loss.row() == MarkerCase.L_AT_RISK) {
+    if (loss.row() == MarkerCase.AT_RISK) {
       return new Kind(FindingKind.MARKER_AT_RISK, Confidence.OBSERVED, List.of());
     }
-    if (loss.row() == MarkerCase.L_GONE) {
+    if (loss.row() == MarkerCase.GONE_BEFORE_CATCH_UP) {
       return new Kind(FindingKind.MARKER_GONE_BEFORE_CATCH_UP, Confidence.DERIVED, List.of());
     }
     Optional<TransactionEnd> end = loss.transaction().end();
-    if (loss.row() == MarkerCase.I && loss.isExact()) {
+    if (loss.row() == MarkerCase.MARKER_ELSEWHERE && loss.isExact()) {
       boolean isCommit = end.orElseThrow().kind().orElseThrow() == ProducerEvent.Kind.COMMIT;
       return new Kind(lost(isCommit), Confidence.OBSERVED, List.of());
     }
-    if (loss.row() == MarkerCase.J && loss.isExact() && loss.transaction().isEpochBumpedAfter()) {
+    if (loss.row() == MarkerCase.ONLY_EMPTY_BATCH
+        && loss.isExact()
+        && loss.transaction().isEpochBumpedAfter()) {
       // The empty batch is left of a later transaction's marker, which can have had either type.
       return new Kind(FindingKind.LOST_END_MARKER, Confidence.DERIVED, List.of());
     }

@@ -51,7 +51,7 @@ final class MarkerSteps {
             + replica
             + " never received it";
     return switch (loss.row()) {
-      case I ->
+      case MARKER_ELSEWHERE ->
           List.of(
               new Step(
                   Confidence.OBSERVED,
@@ -65,7 +65,7 @@ final class MarkerSteps {
                       + " covers that offset and lacks it",
                   "5.2 i"),
               new Step(Confidence.DERIVED, lawM, "law M"));
-      case J ->
+      case ONLY_EMPTY_BATCH ->
           List.of(
               new Step(
                   Confidence.OBSERVED,
@@ -79,7 +79,7 @@ final class MarkerSteps {
                       + ", but an empty batch ends no transaction",
                   "law E, 5.2 j"),
               new Step(Confidence.DERIVED, lawM, "law M"));
-      case K_REMOVED ->
+      case DATA_REMOVED ->
           List.of(
               new Step(
                   Confidence.DERIVED,
@@ -88,7 +88,7 @@ final class MarkerSteps {
                       + " transaction, so it had ended",
                   "law D, 5.2 k"),
               new Step(Confidence.DERIVED, "no replica has its marker any more; " + lawM, "law M"));
-      case K_EPOCH_BUMP ->
+      case EPOCH_RAISED ->
           List.of(
               new Step(
                   Confidence.DERIVED,
@@ -97,7 +97,7 @@ final class MarkerSteps {
                       + " with a higher epoch, so the transaction had ended; no replica has its marker any more",
                   "5.2 k"),
               new Step(Confidence.DERIVED, lawM, "law M"));
-      case K_INDEX ->
+      case INDEXES_DIFFER ->
           List.of(
               new Step(
                   Confidence.OBSERVED,
@@ -112,14 +112,14 @@ final class MarkerSteps {
                   "5.2 k"),
               new Step(
                   Confidence.DERIVED, "no replica has that marker any more; " + lawM, "law M"));
-      case L_GONE, L_AT_RISK -> new BehindSteps(context, transactions).of(loss);
-      case Q -> List.of();
+      case GONE_BEFORE_CATCH_UP, AT_RISK -> new BehindSteps(context, transactions).of(loss);
+      case HIDDEN_BY_DAMAGE -> List.of();
     };
   }
 
   /** For a replica that is behind, and to which a deleted segment is of no use. */
   Optional<Step> deletedStep(MarkerLoss loss) {
-    return loss.row() == MarkerCase.I
+    return loss.row() == MarkerCase.MARKER_ELSEWHERE
         ? Optional.empty()
         : loss.transaction()
             .end()

@@ -26,7 +26,11 @@ import org.logdiff.analysis.transaction.MissedEnd;
 
 /**
  * Findings that a replica missed an ABORT of which nothing is left on it, and that its own cleaner
- * then removed true values for aborted records (docs/internals/semantics.md, 5.1 c').
+ * then removed true values for aborted records (docs/internals/semantics.md, 5.1, row "superseded
+ * by aborted data").
+ *
+ * <p>If no replica has the aborted record, nothing ties it to one transaction. The finding then
+ * gives every producer and every offset that fits.
  */
 public final class MisledCleanerFindings {
   private static final int CANDIDATES = 1000;

@@ -16,7 +16,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 /**
  * Readings by which an end marker was missed of a transaction that has left nothing on the replica:
  * its own cleaner then let aborted records supersede true ones, or removed committed ones
- * (docs/internals/semantics.md, 5.1 c' and section 6).
+ * (docs/internals/semantics.md, 5.1, row "superseded by aborted data", and section 6).
  */
 final class MissedEndReadings {
   private final PartitionContext context;

@@ -87,7 +87,10 @@ public final class MissingBeginnings {
         false);
   }
 
-  /** Row g. Counts the values that neither a later record nor retention makes obsolete. */
+  /**
+   * Row "only superseded values". Counts the values that neither a later record nor retention makes
+   * obsolete.
+   */
   private long lackedKeys(Gap gap, DifferingKeys keys) throws IOException {
     int holder = context.replicas().indexOf(gap.holder());
     int own = context.replicas().indexOf(gap.replica());

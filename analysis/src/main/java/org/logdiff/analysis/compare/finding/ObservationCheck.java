@@ -17,6 +17,9 @@ import org.logdiff.analysis.report.Trust;
  * Observations may choose among the causes that the logs allow. If they leave none, something has
  * happened that they cannot show, such as a restore from a backup, and no replica is called
  * correct.
+ *
+ * <p>The same holds if the remaining finding blames a replica that they show in sync. The findings
+ * by the files then keep their severity, and say that no known cause fits all the evidence.
  */
 public final class ObservationCheck {
   private ObservationCheck() {}

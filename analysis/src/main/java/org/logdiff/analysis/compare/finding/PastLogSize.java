@@ -9,6 +9,9 @@ import org.logdiff.format.batch.SegmentCursor;
  * Estimates how large a log was on its broker. Retention by size never leaves less than its limit,
  * so a limit explains the log start only of a log that has reached it.
  *
+ * <p>The estimate adds twice the bytes of the offsets that were not read or are compacted away, and
+ * one segment for the copy of a running broker.
+ *
  * @param holder a replica with a lower log start
  */
 record PastLogSize(Replica replica, Replica holder) {

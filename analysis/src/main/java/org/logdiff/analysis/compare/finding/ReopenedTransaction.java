@@ -13,9 +13,9 @@ import org.logdiff.analysis.transaction.StableOffset;
 
 /**
  * Whether a stuck replica had received the marker, and has opened the transaction again
- * (docs/internals/semantics.md, 5.2 r). After a crash a broker replays segments on top of the
- * producer snapshot before them, and a marker that its cleaner has removed since then ends nothing.
- * Source: {@code LogLoader.recoverSegment}, Kafka 4.4.0.
+ * (docs/internals/semantics.md, 5.2, row "ended but open"). After a crash a broker replays segments
+ * on top of the producer snapshot before them, and a marker that its cleaner has removed since then
+ * ends nothing. Source: {@code LogLoader.recoverSegment}, Kafka 4.4.0.
  */
 enum ReopenedTransaction {
   /** The replica's own cleaner cannot have removed the marker, so the replica missed it. */

@@ -23,7 +23,21 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Words;
 
-/** Holds a statement of the operator against the evidence. Evidence always wins. */
+/**
+ * Holds a statement of the operator against the evidence. Evidence always wins.
+ *
+ * <p>These contradict a statement:
+ *
+ * <ul>
+ *   <li>A long outage or a new replica on a broker that {@code --away} does not name, or files that
+ *       alone prove that broker's replica wrong. The report names that broker.
+ *   <li>An unclean election, or committed records that diverge, despite {@code
+ *       --no-unclean-election}.
+ *   <li>A loss that has no cause under the statement, or only one that the statement denies, or
+ *       that needs more tombstones than the gaps allow. The report names no broker, because the
+ *       statement may be false about any of them.
+ * </ul>
+ */
 public final class StatementCheck {
   private static final Set<LifeEvent> OF_OUTAGE =
       EnumSet.of(LifeEvent.AWAY, LifeEvent.MADE_ANEW, LifeEvent.MISLED_CLEANER);

@@ -40,6 +40,10 @@ import org.logdiff.format.batch.SegmentCursor;
  *
  * <p>A finding names a replica that has the records, and has an effect for each replica that lacks
  * some of them. Together, the named replicas have all such records.
+ *
+ * <p>This needs evidence of today's {@code cleanup.policy}. Kafka's default counts only if the
+ * metadata log shows that the topic's own {@code compact} was removed, because a broker's
+ * properties file can change the default.
  */
 public final class UnevenCompaction {
   private final PartitionEvidence evidence;

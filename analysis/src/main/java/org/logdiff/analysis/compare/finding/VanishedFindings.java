@@ -33,6 +33,11 @@ import org.logdiff.format.privacy.Shown;
 /**
  * Findings about COMMITs that were lost although nothing of their transaction is left: the
  * replica's own cleaner has removed it as aborted, and the keys that it deleted are alive there.
+ *
+ * <p>If a replica has removed several such transactions, nothing shows which of them deleted which
+ * key, so a key is counted with the first that fits. Each other one gets a finding if the replica's
+ * {@code .txnindex} has it as aborted, and a marker or the coordinator's log shows its COMMIT.
+ * Without that proof, the one finding says that other transactions may be the cause.
  */
 public final class VanishedFindings {
   private static final int CANDIDATES = 1000;

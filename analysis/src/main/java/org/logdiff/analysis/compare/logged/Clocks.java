@@ -19,6 +19,9 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * Sets the brokers' clocks by each other: two brokers log the same change of a partition at about
  * the same moment. So neither time zones nor skew make an outage look short. Times are compared
  * only within one group of clocks that are linked in this way.
+ *
+ * <p>The time of a marker rules an outage out only if the clocks of all replicas are linked,
+ * because any of them can have dated that marker.
  */
 final class Clocks {
   private static final int METADATA = -2;

@@ -7,7 +7,27 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.report.OffsetRange;
 
-/** The times at which one node was out of the ISR: those that lines date, and the others. */
+/**
+ * The times at which one node was out of the ISR: those that lines date, and the others.
+ *
+ * <p>These rules cover what the lines leave out:
+ *
+ * <ul>
+ *   <li>Every follower may have been out where a partition epoch is missing, before the first line,
+ *       and after the last unless a metadata log follows. Where a leader epoch is missing, every
+ *       replica may have been out, and may have led. A state of which only the leader is known, as
+ *       from {@code server.log} alone, is a gap under that leader.
+ *   <li>The previous leader that the first line names was in the ISR from the offset at which its
+ *       leader epoch begins. If the first partition epoch is 1, or equals the leader epoch, no
+ *       replica can have returned to the ISR before it.
+ *   <li>An outage that touches a gap has an unknown length. The trace of a restart that the lines
+ *       show in full is no sign of another outage.
+ *   <li>An outage can have cost only the offsets from the high watermark before it up to the
+ *       leader's high watermark or log end after it. The lower bound needs a line at the replica's
+ *       start which shows that it had kept its log. If all replicas have all these offsets, nothing
+ *       was lost.
+ * </ul>
+ */
 public final class LoggedAbsences {
   private final IsrBounds isr;
   private final Returns returns;

@@ -9,8 +9,26 @@ import org.logdiff.analysis.brokerlog.LinePattern;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
- * Which leader elections the lines show to be clean or unclean, by the rows of
- * docs/internals/semantics.md, 5.8.
+ * Which leader elections the lines show to be clean or unclean.
+ *
+ * <p>Elections are known from the last leader epoch that is missing or unknown:
+ *
+ * <ul>
+ *   <li>Recovering: the leader was marked as RECOVERING, so the election was unclean.
+ *   <li>Same leader: the last leader leads again, which is clean.
+ *   <li>Several in the ISR: clean, because an unclean election leaves only the leader there.
+ *   <li>From the ISR or ELR: the new leader was in the last ISR under a leader, or in the ELR, and
+ *       no partition epoch is missing in between. That is clean.
+ *   <li>From outside the ISR: it was in neither, on ZooKeeper. That is unclean.
+ *   <li>Orderly handover: the previous leader became a follower with a high watermark at or below
+ *       the new leader's log end, or a ZooKeeper controller elected the leader while the partition
+ *       was online. That is clean.
+ *   <li>Leader lost data: it begins below an earlier high watermark. A clean election is then
+ *       unknown.
+ *   <li>Not shown: any other election is unknown.
+ * </ul>
+ *
+ * <p>Only the two cases about the last ISR need a line of the leader epoch before.
  */
 final class LoggedElections {
   private enum Election {
@@ -93,7 +111,7 @@ final class LoggedElections {
     return unclean.contains(state) || afterUnknown.contains(state);
   }
 
-  /** Row g: a leader that begins below an earlier high watermark has lost data. */
+  /** A leader that begins below an earlier high watermark has lost data. */
   private boolean hasLostData(LoggedState state) {
     return state.noted == null
         && state.leaderStart().filter(line -> Returns.offset(line) < highWatermark).isPresent();
@@ -131,11 +149,11 @@ final class LoggedElections {
     if (state.leader < 0) {
       return Election.CLEAN;
     }
-    if (state.recovering != null) { // a
+    if (state.recovering != null) { // recovering
       return Election.UNCLEAN;
     }
     if ((led != null && state.leader.equals(led.leader))
-        || state.previousLeader().equals(Optional.of(state.leader))) { // b
+        || state.previousLeader().equals(Optional.of(state.leader))) { // same leader
       return Election.CLEAN;
     }
     boolean isAsElected =
@@ -144,19 +162,21 @@ final class LoggedElections {
                 .leaderStart()
                 .filter(line -> line.message().integer("previousEpoch").orElseThrow() >= 0)
                 .isPresent();
-    if (isAsElected && state.isr.size() > 1) { // c
+    if (isAsElected && state.isr.size() > 1) { // several in the ISR
       return Election.CLEAN;
     }
-    if (isLedLast && (led.isr.contains(state.leader) || elr.contains(state.leader))) { // d
+    if (isLedLast && (led.isr.contains(state.leader) || elr.contains(state.leader))) {
+      // from the ISR or ELR
       return Election.CLEAN;
     }
     if (state.isHandedOver()
         || state
             .lines(LinePattern.ELECTED)
             .anyMatch(
-                line -> line.message().text("from").orElseThrow().equals("OnlinePartition"))) { // h
+                line -> line.message().text("from").orElseThrow().equals("OnlinePartition"))) {
+      // orderly handover
       return Election.CLEAN;
     }
-    return isLedLast && isOnZooKeeper ? Election.UNCLEAN : Election.UNKNOWN; // e, f
+    return isLedLast && isOnZooKeeper ? Election.UNCLEAN : Election.UNKNOWN;
   }
 }

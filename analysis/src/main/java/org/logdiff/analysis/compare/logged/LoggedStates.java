@@ -15,7 +15,12 @@ import org.logdiff.analysis.brokerlog.LinePattern;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.witness.PartitionEvent;
 
-/** Sorts the lines of all brokers into the partition's states, by epochs alone. */
+/**
+ * Sorts the lines of all brokers into the partition's states, by epochs alone.
+ *
+ * <p>The lines are not used if two of them disagree about a state, if they name another cluster id
+ * or topic id, or if a leader epoch begins elsewhere in the segments.
+ */
 final class LoggedStates {
   private static final Set<LinePattern> OF_CONTROLLER =
       EnumSet.of(LinePattern.ELECTED, LinePattern.REMOVED_FROM_ISR, LinePattern.EPOCH_RAISED);

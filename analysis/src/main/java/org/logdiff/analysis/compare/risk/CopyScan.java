@@ -25,9 +25,9 @@ import org.logdiff.format.batch.SegmentCursor;
  * data that holds a marker back.
  *
  * <p>A replica needs a tombstone if its own latest record of the key is an older value and the
- * tombstone is the latest record of the key anywhere (rows c and e of table 5.1, and, before row e,
- * every one that a replica which is behind has yet to receive). Where outcomes of transactions are
- * not proven, it is looked at with and without their records.
+ * tombstone is the latest record of the key anywhere (the rows "tombstone elsewhere" and "tombstone
+ * not fetched" of table 5.1, and also every one that a replica which is behind has yet to receive).
+ * Where outcomes of transactions are not proven, it is looked at with and without their records.
  */
 final class CopyScan extends QuietScan {
   private final ExaminedPartition partition;

@@ -15,8 +15,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
  * The end markers that some replica has in full and another lacks that still has a batch of the
- * transaction: rows i and l of table 5.2, and, before row l, every one that a replica which is
- * behind has yet to receive.
+ * transaction: the rows "marker elsewhere" and "at risk" of table 5.2, and also every one that a
+ * replica which is behind has yet to receive.
  */
 final class MarkerNeeds {
   private final ExaminedPartition partition;

@@ -56,10 +56,10 @@ import org.logdiff.analysis.witness.group.CommittedOffsets;
  *
  * <ul>
  *   <li>a tombstone at t, if t is the latest record of its key anywhere, Q's own latest is an older
- *       value, and Q either covers t and lacks it (lost, row c of 5.1), or ends at or below t and
- *       could be given it (behind, row e, also while every source still has it).
- *   <li>a full marker at m, if Q has a batch of its transaction and lacks m: covers it (row i of
- *       5.2), or ends at or below m and could be given it (row l, likewise).
+ *       value, and Q either covers t and lacks it (lost), or ends at or below t and could be given
+ *       it (behind, also while every source still has it).
+ *   <li>a full marker at m, if Q has a batch of its transaction and lacks m: covers it (lost), or
+ *       ends at or below m and could be given it (behind, likewise).
  * </ul>
  */
 public final class PartitionRiskAssessment {

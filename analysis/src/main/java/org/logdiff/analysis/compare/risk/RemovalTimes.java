@@ -13,9 +13,10 @@ import org.logdiff.analysis.config.ReplicaConfig;
  *
  * <p>Tombstones of magic 0 and 1 may go with the next pass, for brokers up to 3.9 go by the files'
  * times. A marker does not go as long as a value of its transaction is the latest record of its key
- * on that replica (law M). If that holds for all copies it is not at risk; such are counted. A
- * removal that is a thousand years away counts as never: while compaction is paused, what is needed
- * is kept, and not at risk unless a replica that is behind could follow one that lacks it already.
+ * on that replica (the marker law). If that holds for all copies it is not at risk; such are
+ * counted. A removal that is a thousand years away counts as never: while compaction is paused,
+ * what is needed is kept, and not at risk unless a replica that is behind could follow one that
+ * lacks it already.
  */
 final class RemovalTimes {
   /** Not as long as the configuration stays as it is. */

@@ -25,6 +25,16 @@ import org.logdiff.format.batch.RecordCursor;
  * Finds the keys on which consumers of the replicas disagree (docs/internals/semantics.md, 7).
  * {@link LatestServed} gives their latest records. The bytes of the suspicious keys are known, and
  * those of any others are read from the chunks that hold them.
+ *
+ * <p>Each replica is read twice: as {@code read_committed} with its own indexes and LSO, and beyond
+ * the LSO without the records that it treats as aborted. Where damage or a missing segment hides
+ * offsets, the broker is taken to have received the markers that others have there. A key is
+ * listed, without a finding, even if a record behind a running transaction will end the difference.
+ *
+ * <p>A key does not differ if the later of its two records is below the other replica's log start,
+ * or in a tail that was never committed. Nor does it if the other replica will still fetch that
+ * record, unless that replica's LSO is stuck or its log has diverged. Markers that it can still
+ * fetch count as fetched.
  */
 final class KeyComparison {
   /** The lowest offset at which a replica serves the key's latest value. */

@@ -7,6 +7,10 @@ import java.util.List;
  * over its leader's log start, and is emptied and copied anew if it ends below it; so a record
  * below a leader's log start does no harm once that one is followed (docs/internals/semantics.md,
  * 5).
+ *
+ * <p>If the log start of another possible leader would remove the harmful record, the follower is
+ * only at risk. A new log start ends no transaction, so the follower still needs a marker unless it
+ * discards its whole log.
  */
 public final class CatchUp {
   private final List<ReplicaRange> ranges;

@@ -8,7 +8,10 @@ import java.util.List;
  * within the replica's range.
  */
 public final class KeyJudge {
-  /** Says which replicas have lost a value by a fault that is reported elsewhere (row c'). */
+  /**
+   * Says which replicas have lost a value by a fault that is reported elsewhere (row "superseded by
+   * aborted data").
+   */
   public interface Excuse {
     Excuse NONE = (replica, offset) -> false;
 
@@ -67,7 +70,7 @@ public final class KeyJudge {
     return judgements;
   }
 
-  /** Rows a to e, for a replica whose final state is a value. */
+  /** The rows for a replica whose final state is a value. */
   private KeyJudgement judgeValue(int p, long[] states, Excuse excuse) {
     long offset = KeyState.offset(states[p]);
     int latest = latestAbove(states, p, offset);
@@ -91,9 +94,9 @@ public final class KeyJudge {
   }
 
   /**
-   * Row d, and the end of row g: this replica's value, or a later one that it should have too, is
-   * gone from a replica that covers it. Of several such replicas one that hides nothing, with the
-   * lowest end, since the tombstone lies below it.
+   * Row "key gone elsewhere", and the end of row "older value": this replica's value, or a later
+   * one that it should have too, is gone from a replica that covers it. Of several such replicas
+   * one that hides nothing, with the lowest end, since the tombstone lies below it.
    */
   private KeyJudgement judgeDeleted(int p, long[] states, Excuse excuse) {
     long offset = KeyState.offset(states[p]);
@@ -154,7 +157,8 @@ public final class KeyJudge {
   }
 
   /**
-   * Row e: a later record lies past the replica's end and will come, unless it can be gone by then.
+   * Row "tombstone not fetched": a later record lies past the replica's end and will come, unless
+   * it can be gone by then.
    */
   private KeyJudgement comesWithCatchUp(int p, int latest, long offset, long[] states) {
     if (ranges[p].partsAtEnd() || !KeyState.isTombstone(states[latest])) {
@@ -173,7 +177,10 @@ public final class KeyJudge {
     return null;
   }
 
-  /** Row g: a value that others have, that this replica covers, and lacks without a reason. */
+  /**
+   * Row "older value": a value that others have, that this replica covers, and lacks without a
+   * reason.
+   */
   private KeyJudgement judgeLoss(int x, long[] states, Excuse excuse) {
     if (KeyState.isNone(states[x]) || isBehind(x, states)) {
       return null;

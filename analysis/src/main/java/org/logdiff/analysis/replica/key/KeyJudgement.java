@@ -5,7 +5,8 @@ package org.logdiff.analysis.replica.key;
  *
  * @param replica number of the replica at fault
  * @param witness number of the replica that shows it
- * @param offset of the value that is wrongly there; in row G of the value that is wrongly gone
+ * @param offset of the value that is wrongly there; for {@link KeyCase#OLDER_VALUE} of the value
+ *     that is wrongly gone
  * @param tombstoneOffset where the tombstone was seen; -1 if nobody has it
  */
 public record KeyJudgement(

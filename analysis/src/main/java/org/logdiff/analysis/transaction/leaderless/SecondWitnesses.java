@@ -22,6 +22,22 @@ import org.logdiff.format.TopicPartition;
  * Holds a match against the evidence that the alignment has not used: the transaction's other
  * partitions, the coordinator's last state, the text logs, and the time of the outage. Each of them
  * can veto an outcome. See "A second witness" in docs/internals/semantics.md.
+ *
+ * <p>They apply to data that is still in the log and was open at a change of leader:
+ *
+ * <ul>
+ *   <li>Other partitions veto if the producer's records with the nearest timestamps end with the
+ *       opposite marker, and no leader epoch was skipped before it.
+ *   <li>The last state vetoes an ABORT if a later transaction added the partition and was
+ *       committed, and the producer has no later records there. A commit after the outage does not
+ *       count.
+ *   <li>The text logs veto if a skip is logged for a rival, and none for the matched transaction.
+ *   <li>The metadata log vetoes if a rival began before the outage and was completed in it, and the
+ *       matched transaction was not.
+ * </ul>
+ *
+ * <p>The last two veto nothing if a marker has ended the data and a gap follows, because the
+ * rival's records can have been there.
  */
 record SecondWitnesses(UnmarkedData suspect) {
   private static final String SAME_TRANSACTION =

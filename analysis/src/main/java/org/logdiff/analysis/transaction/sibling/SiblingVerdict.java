@@ -16,6 +16,11 @@ import org.logdiff.format.privacy.Shown;
  * <p>Protocol 2 shows in a COMMIT one epoch above data at e or e + 1, or in an ABORT one above data
  * at e together with data at e + 1, unless data of either epoch has a COMMIT of its own epoch.
  *
+ * <p>For data at e under protocol 2, a marker at e + 1 proves the outcome, even if the marker's own
+ * data is gone. Otherwise the outcome is inferred from the producer's first marker after the data,
+ * in a transaction that was open at about that time, unless the keys speak against it. Markers of
+ * both types show nothing.
+ *
  * @param own the transaction's traces there that end with its marker; not empty
  * @param isProven by epochs; else only clocks say that they are of this transaction
  */

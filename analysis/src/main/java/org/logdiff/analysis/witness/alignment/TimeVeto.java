@@ -8,6 +8,10 @@ import java.util.Optional;
  * Holds an outcome against the times, without the alignment's rules. Times prove no outcome, but
  * they withdraw one if they fit a {@linkplain Rivals rival} better than any owner.
  *
+ * <p>The markers before the data fit a rival better if more of them fit at one skew, or as many
+ * with equal clocks. If fewer than two markers fit, the records' timestamps veto if they lie inside
+ * a rival, and more than a second from the matched transaction.
+ *
  * @param index of the data among the batches
  */
 record TimeVeto(List<LoggedTransaction> sequence, List<ProducerBatch> batches, int index) {

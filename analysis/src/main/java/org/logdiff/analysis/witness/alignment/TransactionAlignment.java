@@ -17,6 +17,9 @@ import org.logdiff.analysis.witness.alignment.LoggedTransaction.Protocol;
  * alignment that the order, the epochs, the markers' types and the markers' intervals allow, so an
  * outcome is proven if all alignments agree. See "Matching data with transactions" in
  * docs/internals/semantics.md.
+ *
+ * <p>It takes about 64 transactions before the data and 32 after it. If no alignment remains, it
+ * gives up the intervals, and then allows missing markers everywhere.
  */
 public final class TransactionAlignment {
   public static final String COMMITS_HAVE_RECORDS =

@@ -212,8 +212,9 @@ class KeyJudgeTest {
   }
 
   /**
-   * Whether a replica shows a value gone, by law V: it covers its offset and has nothing of the
-   * key, or only an older tombstone, which it got before the value and a later tombstone went.
+   * Whether a replica shows a value gone, by the last-value law: it covers its offset and has
+   * nothing of the key, or only an older tombstone, which it got before the value and a later
+   * tombstone went.
    */
   private static boolean isGone(long value, View view) {
     return view.covers(value) && (view.isNone() || (view.isTombstone() && view.offset() < value));

@@ -7,8 +7,8 @@ import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
 
 /**
- * Rows 5 and 6 of the table of tails: an unclean election, and a stored high watermark that proves
- * nothing.
+ * The rows "all members hold it" and "ISR too small" of the table of tails: an unclean election,
+ * and a stored high watermark that proves nothing.
  *
  * @param isOnTwo whether broker 2 has the tail too, so that it was committed
  */

@@ -55,6 +55,12 @@ import org.logdiff.analysis.transaction.MarkerLoss;
  *   cause: lost-tombstone on kafka2 (away)
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
+ *
+ * <p>The count covers the gone keys of all replicas together, and the markers that are certainly
+ * lost. It leaves out a key of which a log has a later record, or whose only other cause is another
+ * outcome of its transaction. A key without a cause that needs no gap is disputed only if such keys
+ * alone are too many. The leadership does not move to a replica without the disputed keys before
+ * they are decided.
  */
 final class TombstoneCount implements CauseAcrossKeys {
   /** In a group of up to so many keys, each key is diagnosed by itself. */
