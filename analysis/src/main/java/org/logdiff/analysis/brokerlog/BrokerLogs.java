@@ -80,6 +80,10 @@ public final class BrokerLogs {
     return partition + " truncations";
   }
 
+  static String deletionsOf(String partition) {
+    return partition + " deletions";
+  }
+
   static String passesOf(String partition) {
     return partition + " passes";
   }
@@ -190,6 +194,11 @@ public final class BrokerLogs {
     return about(truncationsOf(partition.toString()));
   }
 
+  /** The lines in which retention.ms has deleted a segment of a partition, in order. */
+  public List<LogLine> deletions(TopicPartition partition) throws IOException {
+    return about(deletionsOf(partition.toString()));
+  }
+
   /** The passes of the cleaners over a partition, in order. */
   public List<LogLine> passes(TopicPartition partition) throws IOException {
     return about(passesOf(partition.toString()));
@@ -208,6 +217,7 @@ public final class BrokerLogs {
                       List.of(
                           subject,
                           passesOf(subject),
+                          deletionsOf(subject),
                           skipsOf(subject),
                           truncationsOf(subject),
                           settingsOf(partition.topic()),

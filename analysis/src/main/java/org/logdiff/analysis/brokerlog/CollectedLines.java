@@ -21,7 +21,7 @@ public final class CollectedLines {
   /** Below the copied log dir. */
   public static final String FILE = SlimCopy.DIRECTORY + "/broker-logs.txt";
 
-  /** The cleaners' lines decide nothing, and are left out beyond this size. */
+  /** The many lines of the cleaners and of retention are left out beyond this size. */
   private static final int MOST_WITH_PASSES_CHARS = 16 << 20;
 
   private static final int MOST_BYTES = 256 << 20;
@@ -35,7 +35,9 @@ public final class CollectedLines {
         isWanted,
         line -> {
           if (text.length()
-              < (line.is(LinePattern.CLEANER_PASS) ? MOST_WITH_PASSES_CHARS : MOST_BYTES)) {
+              < (line.is(LinePattern.CLEANER_PASS) || line.is(LinePattern.SEGMENT_EXPIRED)
+                  ? MOST_WITH_PASSES_CHARS
+                  : MOST_BYTES)) {
             text.append(line.text()).append('\n');
           }
         });

@@ -92,6 +92,11 @@ public enum LinePattern {
   TRUNCATED_COMMITTED(
       " below high watermark ",
       "{broker?}Truncating {partition} to offset {#offset} below high watermark {#highWatermark}"),
+  /** {@code UnifiedLog.deleteRetentionMsBreachedSegments}. It has the retention.ms in force. */
+  SEGMENT_EXPIRED(
+      "ms breach",
+      "{broker?}\\[(?:Unified)?Log partition={partition}(?:, dir=.{0,4096}?)?\\] Deleting segment LogSegment\\(baseOffset={#offset}"
+          + ".{0,200}? due to (?:log )?retention time {#retentionMs}ms breach"),
   /** {@code Cleaner.buildOffsetMap}. */
   CLEANER_PASS(
       "Building offset map for log ",

@@ -138,6 +138,11 @@ public final class LogMessage {
           + pattern.marker()
           + fields.get("retentionMs");
     }
+    if (pattern == LinePattern.SEGMENT_EXPIRED) {
+      return (known < 0 ? "" : "[Broker id=" + known + "] ")
+          + "[Log partition=%s] Deleting segment LogSegment(baseOffset=%s) due to retention time %sms breach"
+              .formatted(fields.get("partition"), fields.get("offset"), fields.get("retentionMs"));
+    }
     if (fields.containsKey("settings")) {
       return (known < 0 ? "" : "[Broker id=" + known + "] ")
           + "Updating topic "
@@ -155,6 +160,9 @@ public final class LogMessage {
   String subject() {
     if (pattern == LinePattern.TRUNCATED_COMMITTED) {
       return BrokerLogs.truncationsOf(fields.get("partition"));
+    }
+    if (pattern == LinePattern.SEGMENT_EXPIRED) {
+      return BrokerLogs.deletionsOf(fields.get("partition"));
     }
     if (pattern == LinePattern.MARKER_SKIPPED) {
       return BrokerLogs.skipsOf(fields.get("partition"));

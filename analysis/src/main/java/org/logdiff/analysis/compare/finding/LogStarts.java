@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.logdiff.analysis.assess.PartitionRoles;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.brokerlog.BrokerLogs;
+import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.replica.EvidenceKind;
@@ -24,6 +26,8 @@ import org.logdiff.format.message.InternalTopic;
  * starts" in docs/internals/semantics.md.
  */
 final class LogStarts {
+  private static final long HOUR_MS = 3_600_000;
+
   private final PartitionContext context;
   private final List<NotExamined> notes;
   private final Leadership leadership;
@@ -160,12 +164,43 @@ final class LogStarts {
   }
 
   private RetentionOfStart retentionOf(Replica replica) {
-    return new RetentionOfStart(replica, context.cluster().configuration());
+    return new RetentionOfStart(replica, context.cluster().configuration(), Optional.empty());
+  }
+
+  /**
+   * A line in which retention has deleted records that were too young by the holder's timestamps,
+   * as after a time index of zeros. A line from before the records is about an earlier topic.
+   */
+  private Optional<LogLine> earlyDeletion(Replica replica, Replica holder, OffsetRange offsets)
+      throws IOException {
+    Optional<BrokerLogs> logs = context.cluster().configuration().given().brokerLogs();
+    if (logs.isEmpty()) {
+      return Optional.empty();
+    }
+    for (LogLine line :
+        logs.get().deletions(TopicPartition.parse(context.partition()).orElseThrow())) {
+      long offset = line.message().offset("offset").orElseThrow();
+      if (replica.nodeId().equals(Optional.of(line.node())) && offsets.contains(offset)) {
+        SegmentCursor first = new Batches(holder, offset).next();
+        long atMs = line.time() == null ? retentionOf(replica).seenAtMs() : line.time().ms();
+        long ageMs = first == null ? -1 : atMs - first.maxTimestamp();
+        long marginMs =
+            logs.get().mayBeAnHourOff(line) ? HOUR_MS : RetentionOfStart.CLOCKS_APART_MS;
+        if (first != null
+            && ageMs > -marginMs
+            && ageMs + marginMs < RetentionOfStart.retentionMsIn(line)) {
+          return Optional.of(line);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Gap> judge(Replica replica, Replica holder, OffsetRange offsets)
       throws IOException {
-    RetentionOfStart retention = retentionOf(replica);
+    RetentionOfStart retention =
+        new RetentionOfStart(
+            replica, context.cluster().configuration(), earlyDeletion(replica, holder, offsets));
     if (retention.isExplainedBySize()) { // size limit kept
       return Optional.empty();
     }
@@ -189,7 +224,8 @@ final class LogStarts {
     if (retention.hasExpired(newestMs, atMs)) { // expired
       return Optional.empty();
     }
-    boolean hasSign = earlier.isPresent() || mayLackFiles(replica);
+    boolean hasSign =
+        earlier.isPresent() || mayLackFiles(replica) || retention.earlyDeletion().isPresent();
     if (!hasSign
         && (mayHaveShrunk(replica, holder, retention)
             || looksLikeDeleteRecords(replica, holder, retention))) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.check.account.CompactedLogStart;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -208,6 +209,11 @@ public final class MissingBeginnings {
   }
 
   private static String cause(Gap gap) {
+    if (gap.retention().earlyDeletion().isPresent() && gap.proof() != Proof.EXPIRED) {
+      LogLine line = gap.retention().earlyDeletion().get();
+      return "Its retention deleted them although they were younger than retention.ms=%d (%s)"
+          .formatted(RetentionOfStart.retentionMsIn(line), line.place());
+    }
     return switch (gap.proof()) {
       case EXPIRED ->
           "These records had expired, because "

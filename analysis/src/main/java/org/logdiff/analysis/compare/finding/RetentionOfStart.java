@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -26,11 +27,30 @@ final class RetentionOfStart {
   private final ReplicaConfig now;
   private final RetentionRule rule;
 
-  RetentionOfStart(Replica replica, TopicConfiguration topic) {
-    this.replica = replica;
+  /** The line in which the broker has deleted a segment before its records were that old. */
+  private final Optional<LogLine> earlyDeletion;
 
+  RetentionOfStart(Replica replica, TopicConfiguration topic, Optional<LogLine> earlyDeletion) {
+    this.replica = replica;
+    this.earlyDeletion = earlyDeletion;
     now = topic.last(replica.nodeId());
-    rule = RetentionRule.of(now);
+    RetentionRule set = RetentionRule.of(now);
+    rule =
+        goesByLine()
+            ? new RetentionRule(retentionMsIn(earlyDeletion.orElseThrow()), set.retentionBytes())
+            : set;
+  }
+
+  static long retentionMsIn(LogLine deletion) {
+    return deletion.message().offset("retentionMs").orElseThrow();
+  }
+
+  private boolean goesByLine() {
+    return earlyDeletion.isPresent() && !now.value(ConfigKey.RETENTION_MS).isKnown();
+  }
+
+  Optional<LogLine> earlyDeletion() {
+    return earlyDeletion;
   }
 
   boolean isCompacted() {
@@ -49,13 +69,15 @@ final class RetentionOfStart {
   Optional<String> assumedSettings() {
     List<ConfigKey> unknown =
         (now.isDeleted() ? Stream.of(ConfigKey.RETENTION_MS) : Stream.of(ConfigKey.CLEANUP_POLICY))
-            .filter(key -> !now.value(key).isKnown())
+            .filter(key -> !now.value(key).isKnown() && !goesByLine())
             .toList();
     return unknown.isEmpty() ? Optional.empty() : Optional.of(text(now, unknown.stream()));
   }
 
   boolean isSizeLimitUnknown() {
-    return now.isDeleted() && !now.value(ConfigKey.RETENTION_BYTES).isKnown();
+    return now.isDeleted()
+        && !now.value(ConfigKey.RETENTION_BYTES).isKnown()
+        && earlyDeletion.isEmpty();
   }
 
   /** Negative for no limit. */
@@ -90,6 +112,9 @@ final class RetentionOfStart {
   }
 
   String presentSettings() {
+    if (goesByLine()) {
+      return "retention.ms=" + rule.retentionMs();
+    }
     return text(now, now.isDeleted() ? KEYS.stream().skip(1) : KEYS.stream().limit(1));
   }
 

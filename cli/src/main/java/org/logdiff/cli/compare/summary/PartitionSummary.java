@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
@@ -210,7 +212,21 @@ public final class PartitionSummary {
         (report.background().coverage().isTiered() ? "tiered storage, " : "")
             + Phrases.count(report.replicas().size(), "replica", "replicas");
     if (report.compared() != null) {
-      return replicas + ", " + Phrases.offsets(report.compared()) + " compared";
+      OffsetRange compared = report.compared();
+      long lastStart =
+          report.replicas().stream()
+              .map(ReplicaSummary::logStartOffset)
+              .filter(Objects::nonNull)
+              .reduce(compared.first(), Math::max);
+      if (lastStart == compared.first()) {
+        return replicas + ", " + Phrases.offsets(compared) + " compared";
+      }
+      return lastStart > compared.last()
+          ? replicas + ", " + Phrases.offsets(compared) + " compared on only some of them"
+          : replicas
+              + ", "
+              + Phrases.offsets(new OffsetRange(lastStart, compared.last()))
+              + " compared on all";
     }
     return replicas + (bytes() == 0 ? ", all empty" : ", no offsets in common");
   }
