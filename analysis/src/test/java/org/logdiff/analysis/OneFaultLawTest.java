@@ -25,6 +25,11 @@ class OneFaultLawTest {
   }
 
   @Test
+  void aFaultOfTheTransactionIndexOrTheSnapshots() {
+    holdsFor(Fault.ofFiles(false));
+  }
+
+  @Test
   void aMissedTombstoneOrMarkerOrNoFault() {
     holdsFor(Stream.concat(Fault.races(), Stream.of(Fault.NONE)));
   }

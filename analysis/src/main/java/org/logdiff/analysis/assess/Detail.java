@@ -128,6 +128,8 @@ public record Detail(
     WAITS_FOR_ISR,
     /** The coordinator has decided the outcome, and keeps sending the marker. */
     COORDINATOR_WRITES_MARKER,
+    /** The log has no producer snapshot that its broker would load. */
+    HAS_NO_SNAPSHOT,
     /** The open transaction is one of two-phase commit, which no coordinator aborts. */
     HAS_NO_TIMEOUT,
     /** Every replica lacks the marker, and the producer's next COMMIT has taken its place. */

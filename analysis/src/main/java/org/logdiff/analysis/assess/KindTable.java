@@ -228,7 +228,9 @@ public record KindTable(
               Lack.NONE,
               Divergence.NONE,
               NO_EVENT,
-              Consequence.NONE,
+              kind == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
+                  ? Consequence.ABORTED_RECORDS_ARE_SERVED
+                  : Consequence.NONE,
               FollowUp.NONE);
       case SNAPSHOT_AHEAD_OF_OFFSET,
           SNAPSHOT_MISMATCH,

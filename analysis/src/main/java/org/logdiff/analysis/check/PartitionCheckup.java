@@ -117,7 +117,7 @@ final class PartitionCheckup {
       notes.removeIf(note -> isTold(note, damaged));
       notes.addAll(damaged.notes(replica.name()));
       notes.addAll(unread.notes());
-      findings.unreadIndexTail().ifPresent(notes::add);
+      notes.addAll(findings.notes());
       Copying.noteOn(whole).ifPresent(notes::add);
       notes.addAll(replaced.notesOn(replica));
       if (target.isWhole()) {
@@ -319,6 +319,7 @@ final class PartitionCheckup {
                       metadata,
                       interrupted,
                       mayBeJoined)));
+      checks.add(new MissingSnapshotCheck(findings, directory));
       checks.add(new StoredOffsetsCheck(findings, target.source()));
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));
     }

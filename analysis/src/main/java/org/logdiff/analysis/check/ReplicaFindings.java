@@ -2,9 +2,10 @@ package org.logdiff.analysis.check;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.Finding;
@@ -21,7 +22,7 @@ final class ReplicaFindings {
   private final List<Finding> listed = new ArrayList<>();
   private final Map<FindingKind, Integer> counts = new EnumMap<>(FindingKind.class);
   private long notListed;
-  private boolean hasUnreadIndexTail;
+  private final Set<NotExamined> notes = new LinkedHashSet<>();
 
   ReplicaFindings(CheckContext context, ReplacedSegments replaced) {
     this.context = context;
@@ -66,16 +67,17 @@ final class ReplicaFindings {
   }
 
   void noteUnreadIndexTail() {
-    hasUnreadIndexTail = true;
+    note(
+        new NotExamined(context.name(), "preallocated index space", "Kafka does not read it", false)
+            .withCause(NotExamined.Cause.PREALLOCATED_SPACE));
   }
 
-  Optional<NotExamined> unreadIndexTail() {
-    return hasUnreadIndexTail
-        ? Optional.of(
-            new NotExamined(
-                    context.name(), "preallocated index space", "Kafka does not read it", false)
-                .withCause(NotExamined.Cause.PREALLOCATED_SPACE))
-        : Optional.empty();
+  void note(NotExamined note) {
+    notes.add(note);
+  }
+
+  List<NotExamined> notes() {
+    return List.copyOf(notes);
   }
 
   long notListed() {

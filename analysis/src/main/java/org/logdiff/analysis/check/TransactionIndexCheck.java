@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,11 @@ import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.PendingEntries;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.index.AbortedTxn;
@@ -66,6 +71,12 @@ final class TransactionIndexCheck implements BatchCheck {
 
   private boolean isReadable;
 
+  /** Made at the first ABORT without an entry. */
+  private PendingEntries pending;
+
+  /** From the first to the last ABORT whose entry is pending; null without any. */
+  private OffsetRange excused;
+
   /** An entry and its number in its file. */
   private record Numbered(Replica.AbortedIn in, int number) {
     AbortedTxn entry() {
@@ -86,7 +97,60 @@ final class TransactionIndexCheck implements BatchCheck {
     }
   }
 
-  private record Missing(WalkedBatch abort, long firstOffset) {}
+  /**
+   * An ABORT marker, and what its log shows before it.
+   *
+   * @param dataOffset where the data begins that it ends; NONE without any
+   * @param oldestOpenOffset where the oldest open transaction of another producer begins, or NONE
+   */
+  record Abort(
+      long producerId, long offset, long timestampMs, long dataOffset, long oldestOpenOffset) {}
+
+  record Marker(ProducerEvent.Kind kind, long offset) {}
+
+  /** The questions that only some entries raise. */
+  interface Log {
+    /** Whether damage can hide anything from one offset to another, both inclusive. */
+    boolean hides(long first, long last);
+
+    /** The last COMMIT or ABORT of the same producer. */
+    Optional<Marker> markerBefore(Abort abort);
+
+    Exhibit exhibitOf(Abort abort) throws IOException;
+
+    /** True only if it is known without a read that data of another producer can begin there. */
+    default boolean showsDataAt(long offset, long otherThan) {
+      return false;
+    }
+  }
+
+  /** What the walk of {@code check} has shown before a batch. */
+  private record Walked(String name, WalkedLog log, WalkedBatch batch) implements Log {
+    @Override
+    public boolean hides(long first, long last) {
+      return log.hides(first, last);
+    }
+
+    @Override
+    public Optional<Marker> markerBefore(Abort abort) {
+      return Optional.ofNullable(log.producer(abort.producerId()))
+          .filter(producer -> producer.endOffset() != ProducerState.NONE)
+          .map(producer -> new Marker(producer.endKind(), producer.endOffset()));
+    }
+
+    @Override
+    public Exhibit exhibitOf(Abort abort) {
+      return new Exhibit(
+          name,
+          batch.file(),
+          batch.position(),
+          batch.header().sizeBytes(),
+          abort.offset(),
+          "the ABORT");
+    }
+  }
+
+  private record Missing(Abort abort, Exhibit marker) {}
 
   TransactionIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
@@ -114,50 +178,62 @@ final class TransactionIndexCheck implements BatchCheck {
 
   @Override
   public void batch(WalkedBatch batch, WalkedLog before) throws IOException {
-    if (!isReadable
-        || batch.kind() != ProducerEvent.Kind.ABORT
-        || !batch.header().hasProducerId()) {
+    if (batch.kind() == ProducerEvent.Kind.ABORT && batch.header().hasProducerId()) {
+      long producerId = batch.header().producerId();
+      ProducerState producer = before.producer(producerId);
+      abort(
+          new Abort(
+              producerId,
+              batch.baseOffset(),
+              batch.header().maxTimestamp(),
+              producer != null && producer.isOpen() ? producer.openFirstOffset() : WalkedLog.NONE,
+              before.oldestOpenBut(producerId).orElse(WalkedLog.NONE)),
+          new Walked(replica.name(), before, batch));
+    }
+  }
+
+  /** Takes the next ABORT of the current segment. */
+  void abort(Abort abort, Log log) throws IOException {
+    if (!isReadable) {
       return;
     }
-    ProducerState producer = before.producer(batch.header().producerId());
     boolean isSure =
-        producer != null
-            && producer.isOpen()
-            && producer.openFirstOffset() >= replica.logStartOffset()
-            && !before.hides(producer.openFirstOffset(), batch.baseOffset());
-    Numbered entry = open.remove(batch.baseOffset());
+        abort.dataOffset() >= replica.logStartOffset()
+            && !log.hides(abort.dataOffset(), abort.offset());
+    Numbered entry = open.remove(abort.offset());
     if (entry != null) {
-      judge(entry, batch, producer, isSure, before);
-    } else if (isSure && !mayStillBeIndexed(batch)) {
-      missing.add(new Missing(batch, producer.openFirstOffset()));
+      judge(entry, abort, isSure, log);
+    } else if (isSure && isPending(abort)) {
+      excused = new OffsetRange(excused == null ? abort.offset() : excused.first(), abort.offset());
+    } else if (isSure) {
+      missing.add(new Missing(abort, log.exhibitOf(abort)));
     }
   }
 
-  /**
-   * {@code UnifiedLog.append} writes the marker first, so a kill or a copy can come before the
-   * entry. Log recovery builds the index again.
-   */
-  private boolean mayStillBeIndexed(WalkedBatch abort) {
-    return open.isEmpty()
-        && !replica.lastStop().wasClean().orElse(true)
-        && (abort.baseOffset() >= replica.highWatermark().orElse(Long.MAX_VALUE)
-            || Copying.mayExplainMissingEntry(
-                replica, abort.baseOffset(), abort.header().maxTimestamp()))
-        && abort.baseOffset() >= replica.segments().get(replica.segments().size() - 1).baseOffset();
+  private boolean isPending(Abort abort) {
+    pending = pending == null ? new PendingEntries(replica) : pending;
+    return pending.include(
+        abort.producerId(), abort.dataOffset(), abort.offset(), abort.timestampMs());
   }
 
-  private void judge(
-      Numbered numbered,
-      WalkedBatch abort,
-      ProducerState producer,
-      boolean isSure,
-      WalkedLog before)
-      throws IOException {
+  @Override
+  public void end(WalkedLog state) {
+    noteExcused();
+  }
+
+  void noteExcused() {
+    if (excused != null) {
+      findings.note(pending.noteOn(excused));
+    }
+  }
+
+  private void judge(Numbered numbered, Abort abort, boolean isSure, Log log) throws IOException {
     AbortedTxn entry = numbered.entry();
-    long producerId = abort.header().producerId();
+    long producerId = abort.producerId();
+    long first = abort.dataOffset();
     if (entry.producerId() != producerId) {
       findings.add(
-          wrong(numbered, abort, "the ABORT there is of producer " + producerId, "C")
+          wrong(numbered, abort, log, "the ABORT there is of producer " + producerId, "C")
               .effectOnCommitted(
                   "data of producer "
                       + producerId
@@ -166,39 +242,41 @@ final class TransactionIndexCheck implements BatchCheck {
                       + " may be hidden"));
       return;
     }
-    if (isSure && entry.firstOffset() > producer.openFirstOffset()) {
-      long first = producer.openFirstOffset();
+    if (isSure && entry.firstOffset() > first) {
       findings.add(
-          wrong(numbered, abort, "its data begins at " + first + ", below the entry", "D")
+          wrong(numbered, abort, log, "its data begins at " + first + ", below the entry", "D")
               .effectOnCommitted(
                   "the aborted data from "
                       + first
                       + " to below "
                       + entry.firstOffset()
                       + " is served"));
-    } else if (producer != null
-        && producer.endOffset() != ProducerState.NONE
-        && entry.firstOffset() <= producer.endOffset()) {
-      String end = producer.endKind() + " at " + producer.endOffset();
+      return;
+    }
+    Optional<Marker> within =
+        entry.firstOffset() == first
+            ? Optional.empty()
+            : log.markerBefore(abort).filter(marker -> entry.firstOffset() <= marker.offset());
+    if (within.isPresent()) {
+      String end = within.get().kind() + " at " + within.get().offset();
       findings.add(
-          wrong(numbered, abort, "the producer's " + end + " lies within the entry", "E")
+          wrong(numbered, abort, log, "the producer's " + end + " lies within the entry", "E")
               .effectOnCommitted(
                   "data from " + entry.firstOffset() + " to that marker is hidden as if aborted"));
-    } else {
-      judgeStableOffset(numbered, abort, before);
+    } else if (replica.fetched().isEmpty()) { // no fetch tells an entry's last stable offset
+      judgeStableOffset(numbered, abort, log);
     }
   }
 
-  private void judgeStableOffset(Numbered numbered, WalkedBatch abort, WalkedLog before)
-      throws IOException {
+  private void judgeStableOffset(Numbered numbered, Abort abort, Log log) throws IOException {
     AbortedTxn entry = numbered.entry();
     long stored = entry.lastStableOffset();
-    Optional<Long> oldest = before.oldestOpenBut(entry.producerId());
-    if (oldest.isPresent() && stored > oldest.get()) {
-      long first = oldest.get();
-      if (!before.hides(first, abort.baseOffset())) {
+    long first = abort.oldestOpenOffset();
+    if (first != WalkedLog.NONE && stored > first) {
+      if (!log.hides(first, abort.offset())) {
+        String why = "a transaction that began at " + first + " was open then";
         findings.add(
-            wrong(numbered, abort, "a transaction that began at " + first + " was open then", "F")
+            wrong(numbered, abort, log, why, "F")
                 .effectOnCommitted(
                     "fetches that end between "
                         + first
@@ -206,10 +284,11 @@ final class TransactionIndexCheck implements BatchCheck {
                         + stored
                         + " may miss later entries, so that aborted data is served"));
       }
-    } else if (stored != oldest.orElse(abort.lastOffset() + 1)
+    } else if (stored != (first == WalkedLog.NONE ? abort.offset() + 1 : first)
+        && !log.showsDataAt(stored, entry.producerId())
         && !canBeginTransaction(stored, entry.producerId())) {
-      findings.add(
-          wrong(numbered, abort, "no transaction of another producer began at " + stored, "G"));
+      String why = "no transaction of another producer began at " + stored;
+      findings.add(wrong(numbered, abort, log, why, "G"));
     }
   }
 
@@ -228,14 +307,19 @@ final class TransactionIndexCheck implements BatchCheck {
   }
 
   private FindingDraft wrong(
-      Numbered numbered, WalkedBatch abort, String contradiction, String row) {
+      Numbered numbered, Abort abort, Log log, String contradiction, String row)
+      throws IOException {
+    return wrong(numbered, abort, contradiction, row).exhibit(log.exhibitOf(abort));
+  }
+
+  private FindingDraft wrong(Numbered numbered, Abort abort, String contradiction, String row) {
     return findings
         .draft(
             FindingKind.TRANSACTION_INDEX_WRONG_ENTRY,
             "the transaction index has a wrong entry for the transaction aborted at offset "
-                + abort.baseOffset())
-        .at(abort.baseOffset())
-        .of(abort.header().producerId())
+                + abort.offset())
+        .at(abort.offset())
+        .of(abort.producerId())
         .observed("the entry says: " + numbered.text())
         .derived(contradiction, "4, transaction index " + row)
         .exhibit(
@@ -243,27 +327,31 @@ final class TransactionIndexCheck implements BatchCheck {
             numbered.position(),
             TransactionIndex.ENTRY_SIZE_BYTES,
             numbered.entry().lastOffset(),
-            "the entry")
-        .exhibit(abort, "the ABORT");
+            "the entry");
   }
 
   @Override
   public void endOfSegment(WalkedLog state) {
-    for (Missing abort : missing) {
-      Optional<Numbered> strayed =
-          open.values().stream()
-              .filter(e -> e.entry().producerId() == abort.abort().header().producerId())
-              .filter(e -> e.entry().firstOffset() == abort.firstOffset())
-              .findFirst();
-      if (strayed.isPresent()) {
-        open.remove(strayed.get().entry().lastOffset());
-        long offset = abort.abort().baseOffset();
+    endOfSegment(new Walked(replica.name(), state, null));
+  }
+
+  void endOfSegment(Log log) {
+    Map<List<Long>, Numbered> byStart = new HashMap<>();
+    open.values()
+        .forEach(
+            e -> byStart.putIfAbsent(List.of(e.entry().producerId(), e.entry().firstOffset()), e));
+    for (Missing each : missing) {
+      Abort abort = each.abort();
+      Numbered strayed = byStart.get(List.of(abort.producerId(), abort.dataOffset()));
+      if (strayed != null) {
+        open.remove(strayed.entry().lastOffset());
         findings.add(
-            wrong(strayed.get(), abort.abort(), "its ABORT is at " + offset, "B")
+            wrong(strayed, abort, "its ABORT is at " + abort.offset(), "B")
+                .exhibit(each.marker())
                 .effectOnCommitted(
-                    "aborted data from " + abort.firstOffset() + " on may be served"));
+                    "aborted data from " + abort.dataOffset() + " on may be served"));
       } else {
-        missing(abort);
+        missing(abort, each.marker());
       }
     }
     for (Numbered entry : open.values()) {
@@ -271,35 +359,40 @@ final class TransactionIndexCheck implements BatchCheck {
         if (Copying.ofFileAhead(replica, entry.in().file()) != Copying.EXPLAINS) {
           torn(entry);
         }
-      } else if (!state.hides(entry.entry().lastOffset(), entry.entry().lastOffset())) {
+      } else if (!log.hides(entry.entry().lastOffset(), entry.entry().lastOffset())) {
         unfounded(entry);
       }
     }
   }
 
-  private void missing(Missing abort) {
+  private void missing(Abort abort, Exhibit marker) {
     findings.add(
         findings
             .draft(
                 FindingKind.TRANSACTION_INDEX_MISSING_ENTRY,
                 "the transaction index has no entry for the transaction aborted at offset "
-                    + abort.abort().baseOffset())
-            .at(abort.abort().baseOffset())
-            .of(abort.abort().header().producerId())
+                    + abort.offset())
+            .at(abort.offset())
+            .of(abort.producerId())
             .observed(
                 "producer "
-                    + abort.abort().header().producerId()
+                    + abort.producerId()
                     + " has data from "
-                    + abort.firstOffset()
+                    + abort.dataOffset()
                     + " on, and its next marker is the ABORT at "
-                    + abort.abort().baseOffset())
-            .observed("no entry of that segment's transaction index names this ABORT")
+                    + abort.offset())
+            .observed(
+                replica.fetched().isPresent()
+                    ? "the broker's read_committed fetches do not list that transaction as aborted"
+                    : "no entry of that segment's transaction index names this ABORT")
             .derived(
                 "a broker appends an entry with every ABORT that ends data, and the cleaner keeps it"
                     + " as long as any of the data is there",
                 "4, transaction index A")
-            .effectOnCommitted("the aborted data is served as if it were committed")
-            .exhibit(abort.abort(), "the ABORT"));
+            .effectOnCommitted(
+                "the aborted data is served as if it were committed",
+                new Effect.Seen(Effect.Kind.DATA_SERVED, -1, false, null))
+            .exhibit(marker));
   }
 
   /** Log recovery builds the index again, so no consumer ever meets such an entry. */

@@ -10,11 +10,13 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.bulk.LossOptions;
+import org.logdiff.analysis.check.ComparedIndexCheck;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;
 import org.logdiff.analysis.compare.diagnosis.cause.KnownCauses;
 import org.logdiff.analysis.compare.diagnosis.outcome.OutcomeRules;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -83,6 +85,7 @@ public final class PartitionComparison implements AutoCloseable {
    */
   public PartitionDraft run(List<String> refutation) throws IOException {
     PartitionDraft draft = judge(refutation);
+    addIndexFindings(draft);
     draft.addFindings(new UnevenCompaction(evidence, draft.findings()).findings(request, walk));
     MissingBeginnings beginnings = new MissingBeginnings(evidence.context(), draft.notExamined());
     if (!beginnings.dependOnKeys() && !needsKeys(draft)) {
@@ -108,6 +111,22 @@ public final class PartitionComparison implements AutoCloseable {
     tryAnswers(draft);
     scan.releaseKeys();
     return draft;
+  }
+
+  /** Consumers learn from the transaction index what was aborted, and not from the markers. */
+  private void addIndexFindings(PartitionDraft draft) throws IOException {
+    PartitionContext context = evidence.context();
+    List<NotExamined> ofIndexes = new ArrayList<>();
+    draft.addFindings(
+        new ComparedIndexCheck(
+                draft.partition(),
+                draft.topicId(),
+                context.cluster().policy() == ClusterWord.Policy.COMPACTED,
+                evidence.survey().events,
+                evidence.survey().byProducer,
+                evidence.survey().nobody)
+            .findings(context.replicas(), context.ranges(), ofIndexes));
+    draft.addNotes(ofIndexes);
   }
 
   /** A healthy partition is not read again, and neither is one that will be fetched anew. */

@@ -101,7 +101,7 @@ final class FindingActions {
   }
 
   /** A wrong or unfounded entry can show that the log has lost a marker; these cannot. */
-  private static boolean isOfIndexAlone(Finding finding) {
+  static boolean isOfIndexAlone(Finding finding) {
     return finding.kind() == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
         || finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX;
   }
@@ -409,7 +409,13 @@ final class FindingActions {
               ? List.of(Note.LIST_TRANSACTIONS)
               : ofOpenTransaction(finding.detail());
       case CLEANED_BEYOND_OPEN_TRANSACTION -> List.of(Note.LIST_TRANSACTIONS);
-      case SNAPSHOT_AHEAD_OF_OFFSET, SNAPSHOT_MISMATCH -> List.of(MOVE_PRODUCER_SNAPSHOT);
+      case SNAPSHOT_AHEAD_OF_OFFSET, SNAPSHOT_MISMATCH ->
+          // The recovery of a segment replays the log, and takes a snapshot. Without
+          // .kafka_cleanshutdown the broker would do so too, but leave every ELR.
+          List.of(
+              finding.detail().has(Fact.HAS_NO_SNAPSHOT)
+                  ? REBUILD_INDEXES
+                  : MOVE_PRODUCER_SNAPSHOT);
       case LATE_TRANSACTIONAL_DATA, SPLIT_TRANSACTION -> List.of(Note.ASK_ABOUT_TRANSACTION);
       case PRODUCER_EPOCH_BACKWARDS -> List.of(Note.CHECK_TRANSACTIONAL_IDS);
       case COORDINATOR_EPOCH_BACKWARDS, UNDECODABLE_PAYLOAD -> List.of(Note.CHECK_OTHER_REPLICAS);

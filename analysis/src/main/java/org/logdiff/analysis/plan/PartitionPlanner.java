@@ -145,6 +145,7 @@ final class PartitionPlanner {
 
   private boolean needsRebuild(Finding finding) {
     return FindingActions.needsRebuild(finding, assessment.isCompared())
+        || (hasSource && FindingActions.isOfIndexAlone(finding))
         || ofFindings.isReassignedInstead(finding);
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.start.BrokerTexts;
@@ -44,7 +45,10 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
     long offset = file.map(ServedDamage::offsetInName).orElse(-1L);
     return switch (KindTable.faultyPartOf(finding)) {
       case LOADED_FILE -> false;
-      case PRODUCER_SNAPSHOT -> offset == loadedSnapshot(view);
+      case PRODUCER_SNAPSHOT ->
+          finding.detail().has(Detail.Fact.HAS_NO_SNAPSHOT)
+              ? from(0).noneMatch(LoadedLog.LoadedSegment::isRecovered)
+              : offset == loadedSnapshot(view);
       case INDEX ->
           from(offset).limit(1).anyMatch(segment -> isServed(segment) && !segment.isRecovered());
       case LEADER_EPOCHS ->

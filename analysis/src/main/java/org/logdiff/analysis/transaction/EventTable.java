@@ -46,6 +46,7 @@ public final class EventTable extends AbstractList<ProducerEvent>
   private long latestOffset = Long.MIN_VALUE;
   private long longestDelta;
   private boolean areAllOfTransactions = true;
+  private boolean hasAborts;
 
   /**
    * @param pool its pages are kept until the table is closed, whatever its budget
@@ -63,6 +64,7 @@ public final class EventTable extends AbstractList<ProducerEvent>
     latestOffset = event.firstOffset();
     longestDelta = Math.max(longestDelta, event.lastOffset() - event.firstOffset());
     areAllOfTransactions &= event.isOfTransaction();
+    hasAborts |= event.kind() == ProducerEvent.Kind.ABORT;
     growing[size - packed] = event;
     size = Math.addExact(size, 1);
     if (size - packed == growing.length) {
@@ -81,6 +83,7 @@ public final class EventTable extends AbstractList<ProducerEvent>
       latestOffset = other.firstOffset(other.packed - 1);
       longestDelta = Math.max(longestDelta, other.longestDelta);
       areAllOfTransactions &= other.areAllOfTransactions;
+      hasAborts |= other.hasAborts;
       size = Math.addExact(size, other.packed);
       for (int g = 0; g < other.groupCount; g++) {
         addGroup(other.groups[g], other.firsts[g + 1] - other.firsts[g]);
@@ -159,6 +162,10 @@ public final class EventTable extends AbstractList<ProducerEvent>
     return group;
   }
 
+  public boolean hasAborts() {
+    return hasAborts;
+  }
+
   /** Whether the first offsets never go down, as they may where damage has moved a batch. */
   boolean isAscending() {
     return isAscending;
@@ -207,6 +214,7 @@ public final class EventTable extends AbstractList<ProducerEvent>
     isAscending = true;
     latestOffset = Long.MIN_VALUE;
     longestDelta = 0;
+    hasAborts = false;
     areAllOfTransactions = true;
   }
 }

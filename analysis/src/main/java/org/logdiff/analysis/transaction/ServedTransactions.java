@@ -28,7 +28,7 @@ public final class ServedTransactions {
       int number, Replica replica, ReplicaRange range, EventsByProducer events) {
     boolean hasIndexes = replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES);
     List<AbortedTxn> entries = new ArrayList<>(hasIndexes ? replica.abortedEntries() : List.of());
-    long indexedBelow = hasIndexes ? endOfTrustedIndexes(replica) : Long.MIN_VALUE;
+    PendingEntries pending = new PendingEntries(replica);
     long end = range.partsAtEnd() ? replica.logEndOffset() : range.end();
 
     OpenTransactions open = new OpenTransactions(replica);
@@ -39,10 +39,14 @@ public final class ServedTransactions {
                 && !event.isOn(number)
                 && range.mayHide(event.firstOffset(), event.firstOffset());
         if ((event.isOn(number) || isHiddenMarker) && event.firstOffset() < end) {
+          long first = open.firstOffsetOf(event.producerId()).orElse(-1);
           if (event.kind() == ProducerEvent.Kind.ABORT
-              && (isHiddenMarker || event.firstOffset() >= indexedBelow)) {
-            open.firstOffsetOf(event.producerId())
-                .ifPresent(first -> entries.add(abortedBy(event, first)));
+              && first >= 0
+              && (isHiddenMarker
+                  || !hasIndexes
+                  || pending.include(
+                      event.producerId(), first, event.firstOffset(), event.lastTimestamp()))) {
+            entries.add(abortedBy(event, first));
           }
           open.add(event);
         }
@@ -64,16 +68,6 @@ public final class ServedTransactions {
     }
     firstOpenOffset = first;
     aborted = new AbortIndex(entries);
-  }
-
-  /**
-   * In a copy of a running broker, the index of the active segment can be older than the log. After
-   * a crash, the broker builds that index again from the markers.
-   */
-  private static long endOfTrustedIndexes(Replica replica) {
-    return replica.lastStop().isKnownClean()
-        ? Long.MAX_VALUE
-        : replica.segments().get(replica.segments().size() - 1).baseOffset();
   }
 
   private static Optional<ProducerEvent> firstMarkerFrom(

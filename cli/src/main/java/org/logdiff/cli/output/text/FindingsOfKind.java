@@ -112,6 +112,11 @@ final class FindingsOfKind implements Cause {
           case RECORDS_DIFFER -> "The replicas hold different records at the same offsets.";
           case RECORDS_DEPEND_ON_LEADER ->
               "Consumers get different records, depending on the leader.";
+          case ABORTED_RECORDS_ARE_SERVED ->
+              "Consumers that read from "
+                  + who
+                  + (PlacedFinding.areProven(findings) ? "" : " may")
+                  + " get aborted records.";
           case GROUPS_LOSE_OFFSETS ->
               "Consumer groups lose their offsets once the brokers have restarted.";
           case LOG_END_IS_UNREACHABLE -> "Consumers may never reach the log end.";

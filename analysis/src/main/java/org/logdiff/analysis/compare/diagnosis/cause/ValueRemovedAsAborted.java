@@ -43,11 +43,12 @@ import org.logdiff.format.index.AbortedTxn;
  * finding: lost-commit-marker on kafka2
  *   cause: lost-commit-marker (away)
  *   cause: lost-commit-marker (cleaner-bug)
+ * finding: transaction-index-missing-entry on kafka3
  * finding: disputed-value
  *   cause: unexplained-loss on kafka3 (misled-cleaner)
  *   cause: lost-tombstone on kafka1 (away)
  *   cause: lost-tombstone on kafka2 (away)
- * verdict: kafka1 not-ruled-out, kafka2 wrong, kafka3 not-ruled-out
+ * verdict: kafka1 not-ruled-out, kafka2 wrong, kafka3 wrong
  * </pre>
  */
 final class ValueRemovedAsAborted implements Cause {

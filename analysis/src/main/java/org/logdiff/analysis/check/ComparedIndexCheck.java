@@ -1,0 +1,205 @@
+package org.logdiff.analysis.check;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.EventTable;
+import org.logdiff.analysis.transaction.EventsByProducer;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerEvents;
+import org.logdiff.format.layout.PartitionDirectory;
+
+/**
+ * Runs {@link TransactionIndexCheck} on the batches that a comparison has collected, so that no log
+ * is read again. A marker that a replica lacks is left to the comparison's own rules.
+ *
+ * @param topicId null if unknown
+ * @param isCompacted by the settings, as far as they are known
+ * @param gaps the offsets that no replica has
+ */
+public record ComparedIndexCheck(
+    String partition,
+    String topicId,
+    boolean isCompacted,
+    EventTable events,
+    EventsByProducer byProducer,
+    OffsetRanges gaps) {
+  private static final NotExamined NOT_COPIED =
+      new NotExamined(
+          null,
+          "the transaction indexes",
+          "no copy has a .txnindex file, although transactions were aborted. If the brokers lack these files too, consumers get aborted records",
+          false);
+
+  /**
+   * @param notes takes what could not be examined
+   */
+  public List<Finding> findings(
+      List<Replica> replicas, List<ReplicaRange> ranges, List<NotExamined> notes)
+      throws IOException {
+    List<Finding> all = new ArrayList<>();
+    boolean isAnyCopied =
+        replicas.stream()
+            .anyMatch(
+                each ->
+                    each.fetched().isPresent()
+                        || each.inventory().has(EvidenceKind.TRANSACTION_INDEXES));
+    for (int r = 0; r < replicas.size(); r++) {
+      Replica replica = replicas.get(r);
+      if (!replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
+          || (!events.hasAborts() && replica.abortedTransactions().isEmpty())) {
+        continue;
+      }
+      CheckContext context = CheckContext.of(replica, partition, topicId, Set.of());
+      ReplicaFindings found = new ReplicaFindings(context, ReplacedSegments.NONE);
+      new Replay(r, ranges.get(r), found).run();
+      if (!found.listed().isEmpty() && !isAnyCopied) {
+        notes.add(NOT_COPIED);
+        break;
+      }
+      if (!found.listed().isEmpty()) {
+        found = withOtherFiles(r, ranges.get(r), replica);
+      }
+      all.addAll(found.listed());
+      notes.addAll(found.notes());
+      if (found.notListed() > 0) {
+        notes.add(
+            new NotExamined(
+                replica.name(),
+                found.notListed() + " more faults of the transaction index",
+                "only the first ones are listed",
+                false));
+      }
+    }
+    return all;
+  }
+
+  /** Damage or the copying can explain a fault. A healthy replica is spared these reads. */
+  private ReplicaFindings withOtherFiles(int number, ReplicaRange range, Replica replica)
+      throws IOException {
+    Optional<PartitionDirectory> listing =
+        PartitionDirectory.list(replica.view(), replica.directory());
+    DamagedFiles damaged =
+        listing.isPresent() ? DamagedFiles.in(listing.get()) : DamagedFiles.none();
+    CheckContext context = CheckContext.of(replica, partition, topicId, damaged.paths());
+    ReplacedSegments replaced = ReplacedSegments.of(replica, isCompacted);
+    ReplicaFindings found = new ReplicaFindings(context, replaced);
+    damaged.drafts(context).stream()
+        .map(FindingDraft::toFinding)
+        .filter(finding -> finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX)
+        .forEach(found::add);
+    new Replay(number, range, found).run();
+    replaced.notesOn(replica).forEach(found::note);
+    return found;
+  }
+
+  /** One replica's own batches, in the order of its log. */
+  private final class Replay implements TransactionIndexCheck.Log {
+    private final int bit;
+    private final ReplicaRange range;
+    private final Replica replica;
+    private final TransactionIndexCheck check;
+
+    /** By producer id, the first offset of each open transaction, the oldest first. */
+    private final Map<Long, Long> open = new LinkedHashMap<>();
+
+    private int segment;
+
+    Replay(int number, ReplicaRange range, ReplicaFindings findings) {
+      bit = 1 << number;
+      this.range = range;
+      replica = findings.context().replica();
+      check = new TransactionIndexCheck(findings);
+    }
+
+    void run() throws IOException {
+      check.segment(0);
+      for (int i = 0; i < events.size(); i++) {
+        ProducerEvent event = events.get(i);
+        boolean isOwn = (event.mask() & bit) != 0;
+        if (event.kind() == ProducerEvent.Kind.DATA) {
+          if (isOwn && event.lastOffset() >= range.start()) {
+            open.putIfAbsent(event.producerId(), Math.max(event.firstOffset(), range.start()));
+          }
+          continue;
+        }
+        Long dataOffset = open.remove(event.producerId());
+        if (isOwn && event.kind() == ProducerEvent.Kind.ABORT && event.producerId() >= 0) {
+          reach(replica.segmentOf(event.firstOffset()));
+          check.abort(
+              new TransactionIndexCheck.Abort(
+                  event.producerId(),
+                  event.firstOffset(),
+                  event.lastTimestamp(),
+                  dataOffset == null ? WalkedLog.NONE : dataOffset,
+                  open.isEmpty() ? WalkedLog.NONE : open.values().iterator().next()),
+              this);
+        }
+      }
+      reach(replica.segments().size() - 1);
+      check.endOfSegment(this);
+      check.noteExcused();
+    }
+
+    private void reach(int number) throws IOException {
+      while (segment < number) {
+        check.endOfSegment(this);
+        check.segment(++segment);
+      }
+    }
+
+    /** No consumer reads below the log start. */
+    @Override
+    public boolean hides(long first, long last) {
+      return last < range.start() || range.mayHide(first, last);
+    }
+
+    @Override
+    public Optional<TransactionIndexCheck.Marker> markerBefore(TransactionIndexCheck.Abort abort) {
+      List<ProducerEvent> own = byProducer.batchesOf(abort.producerId());
+      for (int i = ProducerEvents.firstAbove(own, abort.offset() - 1) - 1; i >= 0; i--) {
+        ProducerEvent event = own.get(i);
+        if ((event.mask() & bit) != 0 && event.kind().isEnd()) {
+          return Optional.of(new TransactionIndexCheck.Marker(event.kind(), event.firstOffset()));
+        }
+      }
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean showsDataAt(long offset, long otherThan) {
+      int number = ProducerEvents.firstAbove(events, offset) - 1;
+      ProducerEvent event = number < 0 ? null : events.get(number);
+      return gaps.intersects(offset, offset)
+          || (event != null
+              && event.firstOffset() == offset
+              && event.kind() == ProducerEvent.Kind.DATA
+              && event.producerId() != otherThan);
+    }
+
+    @Override
+    public Exhibit exhibitOf(TransactionIndexCheck.Abort abort) throws IOException {
+      Optional<BatchLocator.Located> batch = new BatchLocator().holding(replica, abort.offset());
+      return new Exhibit(
+          replica.name(),
+          replica.segments().get(segment).log().path(),
+          batch.map(BatchLocator.Located::position).orElse(0L),
+          batch.map(each -> (long) each.header().sizeBytes()).orElse(0L),
+          abort.offset(),
+          "the ABORT");
+    }
+  }
+}
