@@ -1,9 +1,12 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +36,15 @@ class OperationsTest {
           "wait-until-out-of-isr-and-elr",
           Pattern.compile("has left both the ISR and the ELR"));
 
+  /** By the command's text, so that it also finds a command that the review does not know. */
+  private static final Pattern CHANGES_FILES =
+      Pattern.compile(
+          "^(?=.*BROKER_LOG_DIR)(?!logdiff )(.*[ (;'])?((mv|rm|ln|dd|touch|truncate|chown|chmod|sed -i) |>\"\\$\\{BROKER_LOG_DIR)");
+
+  /** "If it is running, copy them instead", above a command that moves them. */
+  private static final Pattern ASKS_FOR_ANOTHER_COMMAND =
+      Pattern.compile("(^|\\. )If [^.]*, (use --|(copy|move|delete|type) [^.]*instead)");
+
   private static final Sample SAMPLE = Samples.named("lost-tombstone");
 
   static void requireOperationsOfSentences(JsonNode document) {
@@ -47,6 +59,7 @@ class OperationsTest {
                 .map(each -> each.get("type").asText())
                 .toList();
         String text = instructions.get(i).get("text").asText();
+        requireFittingCommands(step, i);
         SENTENCES.forEach(
             (type, sentence) ->
                 assertTrue(
@@ -64,6 +77,43 @@ class OperationsTest {
       assertTrue(
           places.stream().allMatch(place -> place >= 0 && place < Math.max(1, instructions.size())),
           step::toString);
+    }
+  }
+
+  private static void requireFittingCommands(JsonNode step, int index) {
+    JsonNode instruction = step.get("instructions").get(index);
+    boolean isStopped =
+        instruction.at("/hosts/scope").asText().equals("stopped")
+            || step.path("preconditions").toString().contains("\"broker-stopped\"")
+            || step.path("type").asText().equals("move-foreign-files");
+    for (JsonNode operation : step.path("operations")) {
+      String type = operation.get("type").asText();
+      if (type.equals("stop")) {
+        isStopped = operation.get("instruction").asInt() <= index;
+      } else if (type.startsWith("start") && operation.get("instruction").asInt() <= index) {
+        isStopped = false;
+      }
+    }
+    for (JsonNode command : instruction.path("commands")) {
+      assertTrue(
+          isStopped || !CHANGES_FILES.matcher(command.asText()).find(),
+          () -> "this changes the files of a broker that may be running: " + instruction);
+      assertFalse(
+          ASKS_FOR_ANOTHER_COMMAND.matcher(instruction.get("text").asText()).find(),
+          () -> "the sentence asks for another command than its own: " + instruction);
+    }
+  }
+
+  @Test
+  void aMoveOnABrokerThatMayRunBreaksTheLaw() throws IOException {
+    for (String instruction :
+        List.of(
+            "{'text': 'Move it:', 'commands': ['(cd $BROKER_LOG_DIR && mv foo-0 /backup)']}",
+            "{'text': 'If it is running, copy them instead:', 'commands': ['true']}")) {
+      JsonNode step =
+          new ObjectMapper()
+              .readTree(("{'instructions': [" + instruction + "]}").replace('\'', '"'));
+      assertThrows(AssertionError.class, () -> requireOperationsOfSentences(step), instruction);
     }
   }
 

@@ -34,6 +34,16 @@ public record Nodes(Scope scope, List<Broker> brokers) {
     brokers = List.copyOf(brokers);
   }
 
+  /** Whether the other nodes are surely among these. */
+  boolean include(Nodes other) {
+    return switch (scope) {
+      case ALL -> true;
+      case REPLICAS -> other.scope == Scope.REPLICAS || other.scope == Scope.LISTED;
+      case LISTED -> other.scope == Scope.LISTED && brokers.containsAll(other.brokers);
+      case STOPPED, STOPPED_AND_NOT_KEPT, RUNNING -> equals(other);
+    };
+  }
+
   public static Nodes of(Broker broker) {
     return of(List.of(broker));
   }

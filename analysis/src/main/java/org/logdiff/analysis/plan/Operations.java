@@ -52,7 +52,7 @@ final class Operations {
       return Optional.of(Nodes.of(List.of())); // whichever broker leads by then
     }
     if (RESTARTING.contains(action.type())) {
-      return Optional.of(new Operations(action).own());
+      return Optional.of(nodesOf(action));
     }
     return of(action).stream()
         .filter(each -> each.type() == STOP)
@@ -166,6 +166,10 @@ final class Operations {
   }
 
   private Nodes own() {
+    return nodesOf(action);
+  }
+
+  static Nodes nodesOf(Action action) {
     return action.broker() == null ? Nodes.REPLICAS : Nodes.of(action.broker());
   }
 }

@@ -16,9 +16,10 @@ import org.logdiff.analysis.assess.PartitionFacts;
 /**
  * The one pass over a finished plan. Before each step that can end a transaction or remove a
  * record, it puts a save of that step's {@link Stake}, unless a {@link SaveException} applies. It
- * does not ask what the diagnosis believes.
+ * does not ask what the diagnosis believes. It also refuses a command that would change the files
+ * of a running broker.
  */
-final class PlanReview {
+public final class PlanReview {
 
   private final ReviewedSteps steps;
   private final List<Assessment> partitions;
@@ -84,6 +85,44 @@ final class PlanReview {
     return IntStream.range(0, draft.size())
         .mapToObj(i -> new RescuePlan.Step(saves.get(i).stream().distinct().toList(), draft.get(i)))
         .toList();
+  }
+
+  /**
+   * Lets a command move, remove or edit Kafka's files only where the step has stopped the broker,
+   * and has not started it again, or runs the command on none but the stopped brokers.
+   *
+   * @param before the step's operations that precede the command
+   * @param hosts the brokers on which the command runs
+   * @throws IllegalStateException if one of them may be running
+   */
+  public static void requireStopped(String stepId, List<Operation> before, Nodes hosts) {
+    boolean isStopped = hosts.equals(Nodes.STOPPED);
+    for (Operation operation : before) {
+      if (operation.type() == Operation.Type.STOP) {
+        isStopped |= operation.nodes().include(hosts);
+      } else if (operation.starts()) {
+        isStopped = false;
+      }
+    }
+    if (!isStopped) {
+      throw new IllegalStateException(
+          "the step " + stepId + " changes the files of a broker that may be running");
+    }
+  }
+
+  /**
+   * The same for an action. One that must not stop its broker has the operator check that the
+   * broker is down.
+   *
+   * @param hosts null for the action's own broker
+   */
+  public static void requireStopped(Action action, List<Operation> before, Nodes hosts) {
+    Nodes own = Operations.nodesOf(action);
+    List<Operation> all = new ArrayList<>(before);
+    if (action.stop().isEmpty() && action.preconditions().contains(Precondition.BROKER_STOPPED)) {
+      all.add(0, Operation.Type.STOP.of(own));
+    }
+    requireStopped(action.type().id(), all, hosts == null ? own : hosts);
   }
 
   static void requireListed(ActionType type) {

@@ -1,7 +1,9 @@
 package org.logdiff.analysis.plan;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.analysis.assess.StatedPartition.finding;
 
@@ -9,10 +11,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanOutline;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.SaveWords;
@@ -120,6 +126,65 @@ class PlanReviewTest {
     assertEquals(
         "pause-compaction save-copies rebuild-by-reassignment compare resume-compaction check-disk",
         ids(Planner.resultOf(damaged.assess().facts()).plan()));
+  }
+
+  /** Each operation is a type and its broker's id, and the command runs on broker 2. */
+  @ParameterizedTest
+  @CsvSource({
+    "STOP:2, true",
+    "STOP:2 SIMULATE_START:2, true",
+    "START:2 STOP:2, true",
+    "KEEP_STOPPED:2, false",
+    "STOP:1, false",
+    "STOP:2 START:2, false",
+    "STOP:2 START_WHEN_SAFE:2, false"
+  })
+  void aCommandChangesFilesOnlyBetweenAStopAndTheNextStart(String operations, boolean isAllowed) {
+    List<Operation> before =
+        Stream.of(operations.split(" ", -1))
+            .map(each -> each.split(":", -1))
+            .map(each -> Operation.Type.valueOf(each[0]).of(broker(Integer.parseInt(each[1]))))
+            .toList();
+    Executable review = () -> PlanReview.requireStopped("move", before, broker(2));
+
+    if (isAllowed) {
+      assertDoesNotThrow(review);
+    } else {
+      assertThrows(IllegalStateException.class, review);
+    }
+  }
+
+  @Test
+  void aMoveIsRefusedBeforeItsStopAndOnOtherBrokers() {
+    Assessment partition = open().assess();
+    Target target =
+        new Target(
+            partition,
+            partition.replicas().get(1),
+            partition.findings(),
+            List.of(),
+            List.of("foo-0"),
+            List.of(Precondition.BROKER_STOPPED));
+    Action move =
+        new Action(
+            FileAction.MOVE_FUTURE_DIRECTORY,
+            Phase.REPAIR_FILES,
+            target.replica().broker(),
+            List.of(target));
+
+    assertTrue(
+        PlanWords.of(move).instructions().stream()
+            .flatMap(each -> each.commands().stream())
+            .anyMatch(Command::changesFiles));
+    assertThrows(
+        IllegalStateException.class, () -> PlanReview.requireStopped(move, List.of(), null));
+    assertThrows(
+        IllegalStateException.class,
+        () -> PlanReview.requireStopped(move, move.operations(), Nodes.RUNNING));
+  }
+
+  private static Nodes broker(int nodeId) {
+    return Nodes.of(new Broker("k" + nodeId, nodeId));
   }
 
   private static StatedPartition open() {

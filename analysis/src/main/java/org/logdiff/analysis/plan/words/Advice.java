@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
@@ -59,6 +60,23 @@ public record Advice(
       places.add(place);
     }
     return places;
+  }
+
+  /**
+   * Visits each instruction that changes Kafka's files, with the operations that precede its
+   * commands.
+   */
+  void forEachChange(List<Operation> operations, BiConsumer<List<Operation>, Nodes> withHosts) {
+    List<Integer> places = placesOf(operations);
+    int done = 0;
+    for (int i = 0; i < instructions.size(); i++) {
+      while (done < places.size() && places.get(done) <= i) {
+        done++;
+      }
+      if (instructions.get(i).commands.stream().anyMatch(Command::changesFiles)) {
+        withHosts.accept(operations.subList(0, done), instructions.get(i).hosts);
+      }
+    }
   }
 
   /** The instructions, followed by the way back. */

@@ -63,12 +63,21 @@ final class BrokerFiles {
    * @param files relative to the log dir
    */
   static List<Command> moveAway(List<String> files) {
+    return changing(moveForeignFilesAway(files));
+  }
+
+  /** A running broker does not miss the files that are not Kafka's. */
+  static List<Command> moveForeignFilesAway(List<String> files) {
     return toBackup("mv", "moved", files);
+  }
+
+  private static List<Command> changing(List<Command> commands) {
+    return commands.stream().map(command -> command.changing(true)).toList();
   }
 
   /** Moves the AppleDouble files of all partition directories, which can be too many to name. */
   static Command moveMacFilesAway() {
-    return Command.of(
+    return Command.changing(
         "(to=$(mktemp -d \"${BACKUP_DIR:?}/moved.XXXXXX\") &&",
         "for file in " + LOG_DIR + "/*/._*; do",
         "folder=${file%/*};",
@@ -79,7 +88,7 @@ final class BrokerFiles {
 
   /** Moves {@code -delete} directories into one of {@link #SAVED_DELETED}. */
   static List<Command> moveDeleted(List<String> directories) {
-    return toBackup("mv", "deleted", directories);
+    return changing(toBackup("mv", "deleted", directories));
   }
 
   static List<Command> copyDeleted(List<String> directories) {
@@ -92,7 +101,7 @@ final class BrokerFiles {
    * @param logs the {@code .log.deleted} files, relative to the log dir
    */
   static Command undelete(String partition, List<String> logs) {
-    return Command.of("(cd " + LOG_DIR + "/" + Shell.word(partition) + " &&", "for file in")
+    return Command.changing("(cd " + LOG_DIR + "/" + Shell.word(partition) + " &&", "for file in")
         .and(
             logs.stream()
                 .map(log -> log.substring(log.lastIndexOf('/') + 1).replace(".log.", ".*."))
@@ -104,7 +113,7 @@ final class BrokerFiles {
   /** Gives a directory the name of a partition, and keeps the one that had that name. */
   static Command putInPlace(String directory, String partition) {
     String name = Shell.path(partition);
-    return Command.of(
+    return Command.changing(
         "(cd " + LOG_DIR + " &&",
         "[ -d " + Shell.path(directory) + " ] &&",
         "{ [ ! -e " + name + " ] ||",
@@ -115,7 +124,7 @@ final class BrokerFiles {
   }
 
   static Command writeTopicId(String partition, String topicId) {
-    return Command.of(
+    return Command.changing(
         "printf 'version: 0\\ntopic_id: %s' " + Shell.word(topicId),
         ">" + LOG_DIR + "/" + Shell.word(partition + "/partition.metadata"));
   }

@@ -8,8 +8,10 @@ import java.util.List;
  *
  * @param parts quoted already; a line may be broken between two of them, and nowhere else
  * @param listings the stretches of parts that name many partitions
+ * @param changesFiles whether it moves, removes or edits one of Kafka's files, for which the broker
+ *     must be stopped
  */
-public record Command(List<String> parts, List<Listing> listings) {
+public record Command(List<String> parts, List<Listing> listings, boolean changesFiles) {
   /** A part that stands for the log dirs of the run that prints the command. */
   public static final String DIRS = "DIR...";
 
@@ -24,7 +26,7 @@ public record Command(List<String> parts, List<Listing> listings) {
   }
 
   public Command(List<String> parts) {
-    this(parts, List.of());
+    this(parts, List.of(), false);
   }
 
   /**
@@ -40,6 +42,15 @@ public record Command(List<String> parts, List<Listing> listings) {
     return new Command(List.of(parts));
   }
 
+  /** The beginning of a command that {@linkplain #changesFiles changes Kafka's files}. */
+  static Command changing(String... parts) {
+    return of(parts).changing(true);
+  }
+
+  Command changing(boolean changes) {
+    return new Command(parts, listings, changes);
+  }
+
   /** The comparison of all brokers. */
   public static Command comparison() {
     return of("logdiff", ALL_BROKERS);
@@ -52,14 +63,14 @@ public record Command(List<String> parts, List<Listing> listings) {
   public Command and(List<String> further) {
     List<String> all = new ArrayList<>(parts);
     all.addAll(further);
-    return new Command(all, listings);
+    return new Command(all, listings, changesFiles);
   }
 
   /** With further parts that name partitions; see {@link Listing}. */
   Command andListing(List<String> further, List<List<String>> lists, List<String> instead) {
     List<Listing> all = new ArrayList<>(listings);
     all.add(new Listing(parts.size(), parts.size() + further.size(), lists, instead));
-    return new Command(and(further).parts, all);
+    return new Command(and(further).parts, all, changesFiles);
   }
 
   /** With the options that make a command of logdiff take just some partitions. */

@@ -181,7 +181,8 @@ record ContradictionWords(Subject subject) {
             file -> {
               String directory = file.substring(0, file.indexOf('/'));
               String base = file.substring(directory.length() + 1).replaceFirst("\\..*", "");
-              return Command.of("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(directory) + " &&")
+              return Command.changing(
+                      "(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(directory) + " &&")
                   .and(before.isEmpty() ? List.of() : List.of(before.replace("%s", base)))
                   .and("for file in " + base + ".*; do", command + " || exit; done)");
             })

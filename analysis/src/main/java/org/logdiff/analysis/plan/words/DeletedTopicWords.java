@@ -33,7 +33,7 @@ final class DeletedTopicWords {
         .say(stopInstead(assignment))
         .say(
             "Only on a broker that is stopped, move them instead, because its start erases them. logdiff export and logdiff salvage read them from the new folders too.",
-            onDeleted(topic, MOVE_FOUND))
+            onDeleted(topic, MOVE_FOUND).changing(true))
         .on(Nodes.STOPPED)
         .risk(
             "Never move these directories while their broker runs. When the broker cannot find their files, it takes the whole log dir offline, and shuts down if it has no other.");

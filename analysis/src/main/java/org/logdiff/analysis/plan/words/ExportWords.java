@@ -60,7 +60,7 @@ final class ExportWords {
   }
 
   private static Command moveDeleted(String partition) {
-    return Command.of("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(partition) + " &&")
+    return Command.changing("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(partition) + " &&")
         .and("old=" + BrokerFiles.newFolder(partition) + " &&")
         .and("find . -maxdepth 1 -name '*.deleted'", DeletedTopicWords.MOVE_FOUND + ")");
   }

@@ -83,8 +83,8 @@ record NodeWords(Subject subject) {
         .stopped("Give the files in " + paths() + " back to the user that the broker runs as")
         .say(
             "If this is a copy, look at the owners of the broker's own files first. Run this as root, for each of these log dirs.",
-            Command.of("chown -R \"${BROKER_USER:?}\"", BrokerFiles.LOG_DIR + "/"),
-            Command.of("chmod -R u+rwX", BrokerFiles.LOG_DIR + "/"))
+            Command.changing("chown -R \"${BROKER_USER:?}\"", BrokerFiles.LOG_DIR + "/"),
+            Command.changing("chmod -R u+rwX", BrokerFiles.LOG_DIR + "/"))
         .build();
   }
 

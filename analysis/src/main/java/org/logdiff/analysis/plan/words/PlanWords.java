@@ -15,6 +15,7 @@ import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.PlanReview;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescueStep;
@@ -54,7 +55,11 @@ public final class PlanWords {
   }
 
   public static Advice of(RescuePlan.Step step) {
-    Advice advice = withoutSaves(step.action()).after(RescueSaveWords.of(step));
+    Advice own = withoutSaves(step.action());
+    own.forEachChange(
+        step.action().operations(),
+        (before, hosts) -> PlanReview.requireStopped(step.action().id(), before, hosts));
+    Advice advice = own.after(RescueSaveWords.of(step));
     return step.action() instanceof RescueStep.OfSalvage salvage && salvage.has(Operation.Type.STOP)
         ? advice.after(RescueWords.stop(salvage.replacement()))
         : advice;
@@ -80,6 +85,8 @@ public final class PlanWords {
   static Advice of(Subject subject) {
     Advice advice = ofType(subject);
     Action action = subject.action();
+    advice.forEachChange(
+        action.operations(), (before, hosts) -> PlanReview.requireStopped(action, before, hosts));
     if (action.stop().isEmpty()) {
       return advice;
     }

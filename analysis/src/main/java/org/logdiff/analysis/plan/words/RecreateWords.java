@@ -37,7 +37,7 @@ record RecreateWords(Subject subject) {
     }
     return advice
         .say(
-            "Export the records, and follow the steps that the export prints: they create the topics, and produce the records. Add the log dirs of the other brokers that had the topics. If the records have headers, use --as console-producer.",
+            "Export the records, and follow the steps that the export prints: they create the topics, and produce the records. Add the log dirs of the other brokers that had the topics.",
             export
                 .and(topics.stream().map(topic -> "--topic " + Shell.word(topic)).toList())
                 .and("--skip-open", "--as kcat", "--out \"${BACKUP_DIR:?}\"/export/"))

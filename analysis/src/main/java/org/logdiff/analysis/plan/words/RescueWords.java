@@ -73,7 +73,7 @@ public final class RescueWords {
                     ? "Those steps create the topic again, and produce"
                     : "Those steps produce")
                 + " the records, which get new offsets and timestamps. Export before a stopped"
-                + " broker is started. If the records have headers, use --as console-producer."
+                + " broker is started."
                 + (isWholeTopic
                     ? " One export is enough for the whole topic. Add the old directories of its other partitions, if they are in other log dirs."
                     : ""),
@@ -215,7 +215,7 @@ public final class RescueWords {
 
   private Command reset(String checkpoint) {
     String entry = topic.replace(".", "\\.") + " " + replacement.partition().partition() + " ";
-    return Command.of("sed -i", Shell.quoted("s/^\\(" + entry + "\\).*/\\10/"))
+    return Command.changing("sed -i", Shell.quoted("s/^\\(" + entry + "\\).*/\\10/"))
         .and(BrokerFiles.LOG_DIR + "/" + checkpoint);
   }
 
@@ -246,7 +246,7 @@ public final class RescueWords {
     String salvaged = Shell.path(replacement.directory());
     String files = "\"$(ls -i " + directory + ")\"";
     Command command =
-        Command.of("(cd " + BrokerFiles.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
+        Command.changing("(cd " + BrokerFiles.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
             .and("old=;", "before=" + files + ";")
             .and(hasLogBytes(directory, logBytes));
     if (replacement.replacesEmptyDirectory()) {

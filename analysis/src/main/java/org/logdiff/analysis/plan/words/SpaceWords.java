@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -201,7 +202,8 @@ final class SpaceWords {
       case MOVE_FOREIGN_FILES ->
           move(
                   "Move the files that are not Kafka's to another volume" + frees(),
-                  "Find out who wrote them, and whether a program still has them open. Leave them if they belong to a plug-in or to your distribution of Kafka.")
+                  "Find out who wrote them, and whether a program still has them open. Leave them if they belong to a plug-in or to your distribution of Kafka.",
+                  BrokerFiles::moveForeignFilesAway)
               .build();
       case RESUME_UPLOADS ->
           new AdviceBuilder(
@@ -477,6 +479,11 @@ final class SpaceWords {
   }
 
   private AdviceBuilder move(String title, String why) {
+    return move(title, why, BrokerFiles::moveAway);
+  }
+
+  private AdviceBuilder move(
+      String title, String why, Function<List<String>, List<Command>> commands) {
     AdviceBuilder advice = subject.stopped(title).say(why);
     remarks().forEach(advice::say);
     logDirs()
@@ -491,7 +498,7 @@ final class SpaceWords {
                                         .mapToLong(each -> each.relief().bytes())
                                         .sum()),
                                 logDir),
-                        BrokerFiles.moveAway(
+                        commands.apply(
                             targets.stream().flatMap(each -> each.files().stream()).toList()))
                     .in(logDir));
     return advice;

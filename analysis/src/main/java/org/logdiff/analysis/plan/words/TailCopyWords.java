@@ -73,7 +73,7 @@ record TailCopyWords(Subject subject) {
                     folder(),
                     recipient.name(),
                     Figures.bytes(tails.values().stream().mapToLong(MissingTail::bytes).sum())),
-            append(tails))
+            append(tails).changing(true))
         .on(Nodes.of(recipient))
         .say(
             "After this step, repeat your logdiff command on the changed files, even if a command has failed. It checks the new segments, and plans the starts and the other repairs.")

@@ -410,7 +410,7 @@ final class PlanFollower {
   }
 
   private void runOnce(String printed, Map<String, String> variables) throws Exception {
-    // "If the records have headers, use --as console-producer."
+    // As the export itself advises when it refuses records with headers.
     String command =
         printed.contains("--as kcat")
             ? printed.replace("--as kcat", "--as " + operator.formFor(printed))
