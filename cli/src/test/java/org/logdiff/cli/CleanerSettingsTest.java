@@ -44,7 +44,7 @@ class CleanerSettingsTest {
           log.cleaner.enable=false              | log.cleaner.enable=false stops all compaction | Remove log.cleaner.enable from
           log.cleaner.threads=0                 | log.cleaner.threads=0 stops all compaction    | Remove log.cleaner.threads from
           log.cleaner.backoff.ms=86400000       | sleeps for log.cleaner.backoff.ms (1 d)       | log.cleaner.backoff.ms=15000
-          log.cleaner.io.max.bytes.per.second=1 | throttles the cleaner                         | per.second=1.7976931348623157E308
+          log.cleaner.io.max.bytes.per.second=1 | throttles the cleaner                         | Restart broker 3 without the throttle
           """)
   void aSettingIsNamedWithItsRemedy(String setting, String reason, String step) throws IOException {
     String usage = run(USAGE + LATER + config(3, setting));
@@ -52,6 +52,13 @@ class CleanerSettingsTest {
     assertFalse(usage.contains("next compaction"), usage);
     String clean = run("clean " + SAMPLE + "kafka3 -p foo-0" + config(3, setting));
     assertTrue(clean.contains(reason), clean);
+  }
+
+  @Test
+  void aLowThrottleIsNotChangedWhileTheCleanerRuns() throws IOException {
+    String usage = run(USAGE + LATER + config(3, "log.cleaner.io.max.bytes.per.second=1"));
+    assertTrue(usage.contains("Remove log.cleaner.io.max.bytes.per.second from its"), usage);
+    assertFalse(usage.contains("--entity-type brokers"), usage);
   }
 
   @Test
@@ -88,6 +95,7 @@ class CleanerSettingsTest {
         "offset 0 has 108 bytes once decompressed, more than max.decompressed.message.bytes=99";
     String usage = run("usage --deep --plan " + given);
     assertTrue(usage.contains(reason) && usage.contains("message.bytes=2147483639"), usage);
+    assertTrue(usage.contains("Stop the broker with a clean shutdown"), usage);
     assertFalse(usage.contains("next compaction"), usage);
     String clean = run("clean " + given);
     assertTrue(clean.contains(reason) && clean.contains("cannot compact"), clean);

@@ -126,7 +126,12 @@ final class Operations {
 
   private List<Operation> of(SpaceAction type) {
     return switch (type) {
-      case MAKE_ROOM, RESTART_FOR_RETENTION -> own(STOP, SIMULATE_START, START_WHEN_SAFE);
+      case MAKE_ROOM, RESTART_FOR_RETENTION, RAISE_RECORD_LIMIT ->
+          own(STOP, SIMULATE_START, START_WHEN_SAFE);
+      case SPEED_UP_CLEANER ->
+          Relief.throttleFor(action.targets()).isPresent()
+              ? own(STOP, SIMULATE_START, START_WHEN_SAFE)
+              : List.of();
       case ENLARGE_VOLUME -> own(SIMULATE_START, START_WHEN_SAFE);
       case CHECK_UNSERVED_RECORDS ->
           own(action.phase() == Phase.KEEP_STOPPED ? KEEP_STOPPED : SIMULATE_START);

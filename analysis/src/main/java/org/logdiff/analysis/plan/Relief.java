@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 
 /**
  * What an action frees on one replica, and what that costs.
@@ -16,6 +19,7 @@ import org.logdiff.analysis.config.ConfigKey;
  * @param recordsStillKept those of them that today's settings would keep, at most
  * @param settings values by name
  * @param remarks sentences that name the records which the action is about
+ * @param throttle the cleaner's, if it is too low to be changed while the cleaner runs; else null
  */
 public record Relief(
     long bytes,
@@ -24,22 +28,31 @@ public record Relief(
     long records,
     long recordsStillKept,
     Map<String, String> settings,
-    List<String> remarks) {
+    List<String> remarks,
+    ConfigValue throttle) {
   public static Relief of(long bytes) {
-    return new Relief(bytes, false, -1, 0, 0, Map.of(), List.of());
+    return new Relief(bytes, false, -1, 0, 0, Map.of(), List.of(), null);
   }
 
   public static Relief atMost(long bytes) {
-    return new Relief(bytes, true, -1, 0, 0, Map.of(), List.of());
+    return new Relief(bytes, true, -1, 0, 0, Map.of(), List.of(), null);
   }
 
   public Relief deleting(long belowOffset, long going, long stillKept) {
-    return new Relief(bytes, isEstimate, belowOffset, going, stillKept, settings, remarks);
+    return new Relief(
+        bytes, isEstimate, belowOffset, going, stillKept, settings, remarks, throttle);
   }
 
   public Relief remarking(List<String> sentences) {
     return new Relief(
-        bytes, isEstimate, offset, records, recordsStillKept, settings, List.copyOf(sentences));
+        bytes,
+        isEstimate,
+        offset,
+        records,
+        recordsStillKept,
+        settings,
+        List.copyOf(sentences),
+        throttle);
   }
 
   public Relief setting(ConfigKey key, Object value) {
@@ -52,7 +65,17 @@ public record Relief(
         records,
         recordsStillKept,
         Collections.unmodifiableMap(all),
-        remarks);
+        remarks,
+        throttle);
+  }
+
+  public Relief heldBy(ConfigValue lowThrottle) {
+    return new Relief(
+        bytes, isEstimate, offset, records, recordsStillKept, settings, remarks, lowThrottle);
+  }
+
+  public static Optional<ConfigValue> throttleFor(List<Target> targets) {
+    return targets.stream().flatMap(each -> Stream.ofNullable(each.relief().throttle)).findFirst();
   }
 
   /** Where partitions want different sizes, the largest does for all. */

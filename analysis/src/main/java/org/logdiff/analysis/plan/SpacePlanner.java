@@ -46,7 +46,9 @@ public final class SpacePlanner {
           SpaceAction.MAKE_ROOM,
           SpaceAction.ENLARGE_VOLUME,
           SpaceAction.CHECK_DAMAGE,
-          SpaceAction.GIVE_SETTINGS);
+          SpaceAction.GIVE_SETTINGS,
+          // A low throttle would block the other changes of the cleaner, and delay a restart.
+          SpaceAction.SPEED_UP_CLEANER);
 
   /** Faults whose repair deletes only records that have expired. */
   private static final Set<ActionType> OVERDUE =

@@ -190,7 +190,10 @@ final class CompactionAccount {
         account.need(SpaceAction.ENABLE_CLEANER, withDefault(relief, obstacle));
       }
       case SLOW_CLEANER ->
-          account.need(SpaceAction.SPEED_UP_CLEANER, withDefault(relief, obstacle));
+          account.need(
+              SpaceAction.SPEED_UP_CLEANER,
+              withDefault(relief, obstacle)
+                  .heldBy(CleanerSettings.lowThrottle(config).orElse(null)));
       case OVERSIZED_BATCH -> {
         account.need(Note.RAISE_MAX_MESSAGE_BYTES, relief);
         account.need(Note.CHECK_CLEANER, relief);

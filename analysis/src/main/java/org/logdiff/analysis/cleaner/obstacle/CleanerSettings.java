@@ -17,7 +17,21 @@ public final class CleanerSettings {
   /** A shorter delay is what people expect of compaction anyway. */
   private static final long NOTABLE_DELAY_MS = Duration.ofMinutes(10).toMillis();
 
+  /** At this rate, the cleaner sleeps for 15 seconds after reading from a disk of 500 MB/s. */
+  private static final double LOW_BYTES_PER_SECOND = 10_000_000;
+
   private CleanerSettings() {}
+
+  /**
+   * The throttle, if a change of the cleaner's settings would block the broker for long. {@code
+   * LogCleaner.reconfigure} waits for the cleaner's threads, on the thread that applies metadata. A
+   * cleaner reads at full speed for 300 ms, and {@code Throttler.maybeThrottle} then sleeps until
+   * those bytes fit the old rate (Kafka 4.4.0).
+   */
+  public static Optional<ConfigValue> lowThrottle(ReplicaConfig config) {
+    return Optional.of(config.value(ConfigKey.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND))
+        .filter(rate -> rate.asDouble() < LOW_BYTES_PER_SECOND);
+  }
 
   /**
    * The setting that leaves the broker without a cleaner thread. Only its properties file can do

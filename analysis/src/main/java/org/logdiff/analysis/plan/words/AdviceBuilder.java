@@ -65,6 +65,14 @@ final class AdviceBuilder {
         .asking(Operation.Type.START);
   }
 
+  /** The same for a start that waits until the simulation is green. */
+  AdviceBuilder startWhenSafe(String check, List<Command> simulation) {
+    return say(check, simulation)
+        .asking(Operation.Type.SIMULATE_START)
+        .say("Start the broker only when logdiff start ends with exit status 0.")
+        .asking(Operation.Type.START_WHEN_SAFE);
+  }
+
   /** The commands of the instruction that was said last run on these brokers' hosts. */
   AdviceBuilder on(Nodes hosts) {
     return placed(hosts, null);

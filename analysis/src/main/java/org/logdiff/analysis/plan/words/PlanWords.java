@@ -46,7 +46,9 @@ public final class PlanWords {
           ClusterAction.ELECT_COMPLETE_REPLICA,
           ClusterAction.REBUILD_ON_DISK,
           SpaceAction.RESTART_FOR_RETENTION,
-          SpaceAction.ENABLE_CLEANER);
+          SpaceAction.ENABLE_CLEANER,
+          SpaceAction.SPEED_UP_CLEANER,
+          SpaceAction.RAISE_RECORD_LIMIT);
 
   private PlanWords() {}
 

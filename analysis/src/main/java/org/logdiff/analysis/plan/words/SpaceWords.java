@@ -1,7 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
-import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
 import static org.logdiff.analysis.plan.Operation.Type.STOP;
 import static org.logdiff.analysis.plan.Provision.CHECK_RETENTION_IS_UNCHANGED;
 import static org.logdiff.analysis.plan.Provision.SET_LOCAL_RETENTION;
@@ -18,6 +17,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.config.ConfigOrigin;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
@@ -39,6 +40,8 @@ final class SpaceWords {
   private static final String NOT_BY_HAND =
       "Do not delete segments by hand: the broker may hold their only copy, and may become the leader without them.";
   private static final String DELETED_FOR_GOOD = "The expired records are deleted for good.";
+  private static final String WAITS_FOR_CLEANER =
+      "If a setting of a running cleaner is changed, the broker applies no metadata until the cleaner wakes from its throttle. Below 10 MB per second, that can take minutes or hours.";
   private static final String CHECK_START =
       "Check the start of the whole broker, with the same files after --config and --beside, and follow the plan that this prints. Give a setting that is meant for one topic as --config TOPIC:K=V, because K=V applies to all.";
 
@@ -98,15 +101,12 @@ final class SpaceWords {
                       + (!subject.has(CHECK_RETENTION_IS_UNCHANGED)
                           ? ""
                           : " A stopped broker does not learn of later changes, so first check with kafka-configs.sh --describe that the retention of these topics has not been raised since it stopped. Once this broker is the leader, the other replicas delete the moved offsets too."))
-              .say(
+              .startWhenSafe(
                   subject.findings().isEmpty()
                       ? CHECK_START
                       : CHECK_START
                           + " With --known it does not report the moved segments as lost.",
                   BrokerFiles.simulateStartWithout(subject.findings(), "moved-segments"))
-              .asking(SIMULATE_START)
-              .say("Start the broker only when logdiff start ends with exit status 0.")
-              .asking(START_WHEN_SAFE)
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
@@ -125,17 +125,18 @@ final class SpaceWords {
                   "Look for errors about these partitions in the broker's log, and check that log.retention.check.interval.ms is not very long. A move between log dirs that was cancelled or redirected leaves retention paused, and so does a dead cleaner thread with cleanup.policy=compact,delete.")
               .say("Stop the broker with a clean shutdown.")
               .asking(STOP)
-              .say(CHECK_START, BrokerFiles.SIMULATE_START)
-              .asking(SIMULATE_START)
-              .say("Start the broker only when logdiff start ends with exit status 0.")
-              .asking(START_WHEN_SAFE)
+              .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
               .risk(
                   DELETED_FOR_GOOD
                       + " A partition with no other in-sync replica is offline while the broker is stopped.");
       case FINISH_LOG_DIR_MOVE ->
           overdue("Let the move of " + subject.partitions() + " between log dirs finish")
               .say(
-                  "Remove the broker's throttle replica.alter.log.dirs.io.max.bytes.per.second, and check that the target disk has room for the whole replica. Do not cancel or redirect the move: retention can then stay paused until the broker restarts.")
+                  "Do not cancel or redirect the move: retention can then stay paused until the broker restarts. Check that the target disk has room for the whole replica, and lift the broker's throttle.",
+                  alterBroker(
+                      Map.of(
+                          "replica.alter.log.dirs.io.max.bytes.per.second",
+                          Long.toString(Long.MAX_VALUE))))
               .risk(DELETED_FOR_GOOD);
       case ADVANCE_HIGH_WATERMARK ->
           overdue("Get the high watermark of " + subject.partitions() + " to advance")
@@ -158,10 +159,7 @@ final class SpaceWords {
           new AdviceBuilder(
                   "Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
-              .say(CHECK_START, BrokerFiles.SIMULATE_START)
-              .asking(SIMULATE_START)
-              .say("Start the broker only when logdiff start ends with exit status 0.")
-              .asking(START_WHEN_SAFE)
+              .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
           new AdviceBuilder(
@@ -278,9 +276,8 @@ final class SpaceWords {
                           Long.parseLong(
                               Relief.settingsFor(subject.targets()).values().iterator().next()))
                       + ".",
-                  TOOLS.alterBrokerConfig(
-                      subject.action().broker().nodeId(), Relief.settingsFor(subject.targets())))
-              .risk("A broker whose heap is too small for the buffer fails.");
+                  alterBroker(Relief.settingsFor(subject.targets())))
+              .risk("A broker whose heap is too small for the buffer fails. " + WAITS_FOR_CLEANER);
       case ENABLE_CLEANER ->
           new AdviceBuilder(
                   "Remove "
@@ -296,18 +293,36 @@ final class SpaceWords {
                   SUPERSEDED_ONLY
                       + " Topics with cleanup.policy=compact,delete also lose their expired segments.");
       case SPEED_UP_CLEANER ->
-          new AdviceBuilder(
-                  "Put " + settingNames() + " of " + broker + " back to the default" + compacts())
-              .say(otherChecks())
-              .say(
-                  "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
-                  TOOLS.alterBrokerConfig(
-                      subject.action().broker().nodeId(), Relief.settingsFor(subject.targets())))
-              .risk(SUPERSEDED_ONLY);
+          Relief.throttleFor(subject.targets())
+              .map(this::restartWithoutThrottle)
+              .orElseGet(
+                  () ->
+                      new AdviceBuilder(
+                              "Put "
+                                  + settingNames()
+                                  + " of "
+                                  + broker
+                                  + " back to the default"
+                                  + compacts())
+                          .say(otherChecks())
+                          .say(
+                              "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
+                              alterBroker(Relief.settingsFor(subject.targets()))))
+              .risk(SUPERSEDED_ONLY + " " + WAITS_FOR_CLEANER);
       case RAISE_RECORD_LIMIT ->
           setting(
-                  "Raise max.decompressed.message.bytes of " + topics + compacts(),
-                  "The command sets Kafka's default, which is no limit. A cleaner that has failed on the record skips the partition until its broker's next restart.")
+                  "Raise max.decompressed.message.bytes of "
+                      + topics
+                      + ", and restart "
+                      + broker
+                      + compacts(),
+                  "The command sets Kafka's default, which is no limit.")
+              .say(
+                  "Stop the broker with a clean shutdown, because a cleaner that has failed on the record skips the partition until its broker is restarted.")
+              .asking(STOP)
+              .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
+              .say(
+                  "The cleaners of the other replicas fail on that record too. Restart their brokers in the same way, one at a time, each when all replicas are back in the ISR.")
               .risk(SUPERSEDED_ONLY);
       case DELETE_RECORDS -> deleteRecords();
       case ENABLE_DELETION ->
@@ -329,6 +344,36 @@ final class SpaceWords {
               .risk(
                   "The oldest records are deleted for good, on all replicas and in all partitions of the topic.");
     };
+  }
+
+  /**
+   * A dynamic setting overrides the properties file, and kafka-configs.sh changes it through the
+   * broker itself. So that broker first runs without a cleaner.
+   */
+  private AdviceBuilder restartWithoutThrottle(ConfigValue throttle) {
+    String name = throttle.key().kafkaName();
+    Map<String, String> defaults = new TreeMap<>(Relief.settingsFor(subject.targets()));
+    defaults.put(name, throttle.key().defaultText());
+    boolean isInFile = throttle.origin() == ConfigOrigin.GIVEN;
+    return new AdviceBuilder(
+            "Restart " + subject.broker() + " without the throttle " + name + compacts())
+        .say(otherChecks())
+        .say(
+            "Stop the broker with a clean shutdown. The shutdown hands over the leadership, and then waits for the cleaner, which can sleep for hours at this rate. If the process has not ended a minute after the handover, kill it; its next start then recovers the logs.")
+        .asking(STOP)
+        .say(
+            isInFile
+                ? "Remove " + name + " from its properties file."
+                : "The throttle is a dynamic setting, which only a running broker changes. Add log.cleaner.enable=false to its properties file for this one start.")
+        .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
+        .sayIf(!isInFile, "Now that no cleaner runs, lift the throttle.", alterBroker(defaults))
+        .sayIf(
+            !isInFile,
+            "Remove log.cleaner.enable=false again, and restart the broker once more when it is back in the ISR.");
+  }
+
+  private Command alterBroker(Map<String, String> settings) {
+    return TOOLS.alterBrokerConfig(subject.action().broker().nodeId(), settings);
   }
 
   private Advice checkUnservedRecords() {
