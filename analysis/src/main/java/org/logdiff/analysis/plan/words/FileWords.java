@@ -7,6 +7,7 @@ import static org.logdiff.analysis.plan.Precondition.QUORUM_RUNS_WITHOUT_NODE;
 import static org.logdiff.analysis.plan.Provision.CONSIDER_OTHER_REPLICAS;
 import static org.logdiff.analysis.plan.Provision.INSPECT_FOREIGN_LOG;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -100,12 +101,7 @@ record FileWords(Subject subject) {
       case MOVE_DIRECTORY_OF_OTHER_TOPIC -> new DirectoryWords(subject).moveOfOtherTopic();
       case SEPARATE_LINKED_FILES -> new ContradictionWords(subject).separateLinkedFiles();
       case MOVE_EMPTY_SEGMENT -> new ContradictionWords(subject).moveEmptySegment();
-      case MOVE_CHECKPOINT ->
-          move(
-                  "While " + broker + " is stopped, move " + files() + " out of its log dir",
-                  "It is written anew.")
-              .risk(
-                  "Without a recovery point, more is recovered. Without a stored log start, deleted records can be read again.");
+      case MOVE_CHECKPOINT -> moveCheckpoints();
       case CORRECT_LOG_START ->
           subject
               .stopped(
@@ -228,6 +224,30 @@ record FileWords(Subject subject) {
         .say("If the deletion was meant, give the finding's fingerprint to --known.")
         .risk(
             "Never move these directories while their broker runs. It would take the whole log dir offline, and shut down if it has no other.");
+  }
+
+  /** Every log dir has files of these names, so each command says which log dir it is for. */
+  private Advice moveCheckpoints() {
+    AdviceBuilder advice =
+        subject.stopped(
+            "While " + subject.broker() + " is stopped, move " + files() + " out of its log dir");
+    for (Path file :
+        subject
+            .hazards()
+            .map(each -> subject.copies().originalOf(each.path()))
+            .distinct()
+            .toList()) {
+      Path logDir = file.resolveSibling("");
+      advice
+          .say(
+              "The broker writes the file again. Move it only in the log dir that was read as "
+                  + Shell.path(logDir)
+                  + ".",
+              BrokerFiles.moveAway(List.of(file.getFileName().toString())))
+          .in(logDir);
+    }
+    return advice.risk(
+        "Without a recovery point, more is recovered. Without a stored log start, deleted records can be read again.");
   }
 
   private static boolean isDamagedElsewhere(Target target) {
