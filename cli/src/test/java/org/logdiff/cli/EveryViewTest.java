@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -364,7 +366,8 @@ class EveryViewTest {
         partition
             .run("compare", "-k", "--report=-")
             .replaceAll("<[^>]*>", "")
-            .replace("&quot;", "\"");
+            .replace("&quot;", "\"")
+            .replace("&#39;", "'");
     Path summary = folder.resolve("summary.md");
     partition.run("shell", "-c", "set keys; export " + summary);
     String chat = partition.run("compare", "-k", "--markdown=-");
@@ -394,11 +397,218 @@ class EveryViewTest {
                   ? "Broker 2 has been the leader since "
                       + Times.readableIn(facts.at("/consumers/leaderSince").asText())
                   : "Not happening now");
-          assertHas(
-              view, facts.get("typeInDoubt").asBoolean() ? "missing record may be a" : "How sure");
+          assertHas(view, "How sure");
+          assertTrue(
+              !facts.get("typeInDoubt").asBoolean()
+                  || view.contains("missing record may be a")
+                  || view.contains("the marker's type is not"),
+              view);
         }
       }
     }
+  }
+
+  /** Proven and probable losses, and more tombstones and markers than have a row on the screen. */
+  private static OldCluster oldCluster(Path folder) throws IOException {
+    return new OldCluster(folder)
+        .with("healthy", "countries", 2)
+        .with("stuck-lso-tv2-killed", "carts", 2)
+        .with("two-late-replicas", "imports", 1)
+        .with(OldCluster.PROBABLE_TOMBSTONE, "customers", 2)
+        .with(OldCluster.PROBABLE_TOMBSTONE, "stock", 3)
+        .with("lost-tombstone-tv2-killed-cleaned", "invoices", 1)
+        .with("lost-commit-marker-tv2-killed", "balances", 1)
+        .with("lost-abort-marker-tv2-killed-cleaned", "orders", 3);
+  }
+
+  /** The page's articles by their numbers, as plain text. */
+  private static Map<String, String> articles(String page) {
+    Map<String, String> articles = new LinkedHashMap<>();
+    Pattern.compile("(?s)<article [^>]*id=\"finding-(\\d+)\".*?</article>")
+        .matcher(page)
+        .results()
+        .forEach(
+            each ->
+                articles.put(
+                    each.group(1),
+                    each.group()
+                        .replaceAll("</d[td]>", "|")
+                        .replaceAll("<[^>]*>", "")
+                        .replace("&#39;", "'")));
+    return articles;
+  }
+
+  @Test
+  void aLossOfAnOldClusterHasOneNumberOneCertaintyAndOneTime(@TempDir Path folder)
+      throws IOException {
+    OldCluster cluster = oldCluster(folder);
+    JsonNode losses = new ObjectMapper().readTree(cluster.screen("--incident=-")).get("losses");
+    Map<String, String> articles = articles(cluster.screen("--all", "--report=-"));
+    String table = cluster.screen("--by-partition");
+    List<String> shown =
+        List.of(
+            cluster
+                .shell(
+                    "diff --config "
+                        + cluster.config()
+                        + "; "
+                        + articles.keySet().stream()
+                            .map("finding "::concat)
+                            .collect(Collectors.joining("; ")))
+                .split("(?m)^(?=(error|warning|info): )"));
+    Set<String> certainties = new HashSet<>();
+    int next = 1;
+    for (Map.Entry<String, String> article : articles.entrySet()) {
+      String inShell = shown.get(next++);
+      String fingerprint = inShell.replaceFirst("(?s).*Fingerprint: (\\w+).*", "$1");
+      assertHas(article.getValue(), fingerprint);
+      assertEquals(
+          Set.of(article.getKey()),
+          articles(cluster.screen("--report=-", "--finding=" + fingerprint)).keySet());
+
+      JsonNode loss =
+          losses
+              .valueStream()
+              .filter(
+                  each -> each.get("fingerprint").asText().equals(fingerprint) && each.has("facts"))
+              .findAny()
+              .orElse(null);
+      if (loss == null) {
+        continue;
+      }
+      String sure = fact(inShell, "How sure");
+      assertHas(article.getValue(), "How sure|" + sure + "|");
+      boolean isProven = loss.at("/facts/certainty").asText().equals("proven");
+      certainties.add(loss.at("/facts/certainty").asText());
+      assertEquals(
+          isProven,
+          sure.matches(
+              "certain.*|the loss is proven.*|the answer assumes.*|the files show which broker is wrong.*"),
+          inShell);
+      assertEquals(isProven, !inShell.lines().toList().get(1).contains("probably"), inShell);
+      if (losses.findValuesAsText("partition").stream()
+              .filter(loss.get("partition").asText()::equals)
+              .count()
+          == 1) {
+        String line =
+            table
+                .lines()
+                .filter(each -> each.startsWith("  " + loss.get("partition").asText() + " "))
+                .findAny()
+                .orElseThrow();
+        assertEquals(isProven, !line.matches(".*  1 \\w+\\?.*"), line);
+      }
+
+      String written = fact(inShell, "Written");
+      assertHas(article.getValue(), "Written|" + written + "|");
+      assertHas(
+          written, Times.readableIn(loss.at("/facts/written/from").asText()).replace(" UTC", ""));
+      assertTrue(
+          written.endsWith(
+              Times.readableIn(loss.at("/facts/written/until").asText()).substring(11)),
+          written);
+      assertFalse(loss.at("/facts/consumers/effect").asText().contains("--"), loss::toString);
+    }
+    assertEquals(Set.of("proven", "probable"), certainties);
+    assertEquals(
+        losses.at("/0/fingerprint").asText(),
+        shown.get(1).replaceFirst("(?s).*Fingerprint: (\\w+).*", "$1"));
+    OldCluster.assertSays(
+        cluster.screen("--plan"),
+        "The missed records were written at some time between",
+        ", and one ");
+  }
+
+  private static String fact(String sheet, String label) {
+    assertHas(sheet, "\n  " + label + ": ");
+    return sheet.replaceFirst("(?s).*?\n  " + label + ": ([^\n]*).*", "$1");
+  }
+
+  @Test
+  void eachBrokenPartitionHasALineOrTheScreenNamesTheOption(@TempDir Path folder)
+      throws IOException {
+    OldCluster many = oldCluster(folder.resolve("many"));
+    String screen = many.screen();
+    assertFalse(screen.contains("  partition  "), screen);
+    OldCluster.assertSays(screen, "--by-partition");
+    for (String view :
+        List.of(
+            many.screen("--by-partition"),
+            many.screen("--verbose"),
+            many.screen("--report=-").replaceAll("<[^>]*>", " "))) {
+      OldCluster.assertSays(
+          view,
+          "carts-0 broker 2 stuck now 1 ",
+          "customers-0 broker 2? affected now? 1 tombstone?");
+      assertEquals(
+          List.of(),
+          Pattern.compile("countries-0 +(broker \\d\\??|unknown) .{80}")
+              .matcher(view)
+              .results()
+              .map(each -> each.group())
+              .toList());
+    }
+
+    String few =
+        new OldCluster(folder.resolve("few"))
+            .with("lost-tombstone-tv2-killed-cleaned", "a", 2)
+            .with("lost-tombstone-tv2-killed-cleaned", "b", 1)
+            .with(OldCluster.PROBABLE_TOMBSTONE, "c", 1)
+            .screen("--config=replica.selector.class=");
+    OldCluster.assertSays(
+        few, "a-0 broker 2 affected now 1 tombstone", "b-0 broker 2 not affected now 1 tombstone");
+    assertTrue(few.lines().count() <= 24 && !few.contains("--by-partition"), few);
+  }
+
+  /** In each sample, broker 2's cleaner has removed the values that the other brokers serve. */
+  @ParameterizedTest
+  @CsvSource({
+    "lost-abort-marker-tv2-killed, 0",
+    "lost-abort-marker-tv2-killed-cleaned, 2",
+    "vanished-abort-tv2-killed-cleaned, 1"
+  })
+  void everyViewCountsTheCommittedValuesThatACleanerHasRemoved(String sample, int count)
+      throws IOException {
+    SamplePartition partition = SamplePartition.of(Samples.named(sample), "foo-0");
+    for (String view :
+        List.of(
+            partition.run("compare"),
+            partition.run("compare", "--incident=-"),
+            partition.run("compare", "--report=-"),
+            partition.run("compare", "--markdown=-"),
+            partition.run("shell", "-c", "finding 1"))) {
+      assertEquals(
+          count > 0, view.contains("Its cleaner has removed " + count + " committed value"), view);
+    }
+    assertEquals(
+        count,
+        partition
+            .json("compare", "--incident=-")
+            .at("/losses/0/facts/removedValues/count")
+            .asInt());
+    assertEquals(count > 0, partition.run("clean").contains("Removed: an aborted"));
+  }
+
+  @Test
+  void everyViewSaysThatTheWrongReplicaHasLed() throws IOException {
+    SamplePartition partition =
+        SamplePartition.of(Samples.named("lost-abort-marker-read-tv2-killed"), "foo-0");
+    String led =
+        "has led since its outage, first at "
+            + Times.readableIn(
+                partition
+                    .json("compare", "--incident=-")
+                    .at("/losses/0/facts/consumers/firstLeaderAt")
+                    .asText());
+    for (String form : List.of("--quiet", "--report=-", "--markdown=-")) {
+      assertHas(partition.run("compare", form).replaceAll("<[^>]*>", ""), led);
+    }
+    assertHas(partition.run("shell", "-c", "finding 1"), led);
+    assertHas(partition.run("compare", "--by-partition"), "it has led");
+    assertFalse(
+        SamplePartition.of(Samples.named("marker-gone-before-catch-up"), "foo-0")
+            .run("compare")
+            .contains("has led"));
   }
 
   /** With offset 2 below the log start, the hidden tombstone has nothing left to delete. */
@@ -480,11 +690,11 @@ class EveryViewTest {
   }
 
   @Test
-  void thePageCountsAMarkerThatAllReplicasLackAgainstEachBroker() {
+  void thePageBlamesAllReplicasForAMarkerThatAllLack() {
     TestConsole test = TestConsole.pipe();
     Program.run(
         test.console, Samples.named("skipped-markers").directory().toString(), "--report=-");
-    assertHas(test.out(), "<th>foo</th>" + "<td class=\"bad\">4 errors</td>".repeat(3));
+    assertHas(test.out().replaceAll("<[^>]*>", " ").replaceAll(" +", " "), "foo-3 all ");
   }
 
   private static List<AffectedTransaction> withRecords(SamplePartition partition) {

@@ -57,14 +57,22 @@ final class OldCluster {
     return folder.resolve("fleet").resolve("old");
   }
 
+  Path config() throws IOException {
+    return Files.writeString(folder.resolve("topics.txt"), description);
+  }
+
+  /** What the shell prints into a pipe. */
+  String shell(String commands) {
+    TestConsole test = TestConsole.pipe();
+    assertNotEquals(
+        2, Program.run(test.console, "shell", logDirs().toString(), "-c", commands), test::err);
+    return test.out();
+  }
+
   /** What a comparison prints on a terminal of 80 columns. */
   String screen(String... options) throws IOException {
     List<String> words =
-        new ArrayList<>(
-            List.of(
-                logDirs().toString(),
-                "--config",
-                Files.writeString(folder.resolve("topics.txt"), description).toString()));
+        new ArrayList<>(List.of(logDirs().toString(), "--config", config().toString()));
     words.addAll(List.of(options));
     TestConsole test = TestConsole.screen();
     assertNotEquals(2, Program.run(test.console, words.toArray(String[]::new)), test::err);

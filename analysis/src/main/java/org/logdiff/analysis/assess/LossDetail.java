@@ -27,6 +27,8 @@ import org.logdiff.format.Bytes;
  * @param firstLedMs when the replica first became the leader after its outage; null if the evidence
  *     shows no such time
  * @param indexEntries of each replica; empty unless some replica has an entry for the transaction
+ * @param ledMs the earliest time after the loss at which the evidence shows the replica as the
+ *     leader, even if the outage or earlier elections are unknown; null if there is none
  */
 public record LossDetail(
     Offsets possible,
@@ -35,12 +37,24 @@ public record LossDetail(
     @JsonIgnore Keys keys,
     @JsonIgnore Long decidedMs,
     @JsonIgnore Long firstLedMs,
-    @JsonIgnore List<IndexEntry> indexEntries) {
-  public static final LossDetail NONE = new LossDetail(null, null, null, null, null, null, null);
+    @JsonIgnore List<IndexEntry> indexEntries,
+    @JsonIgnore Long ledMs,
+    @JsonIgnore RemovedValues removedValues) {
+  public static final LossDetail NONE =
+      new LossDetail(null, null, null, null, null, null, null, null, null);
 
   public LossDetail {
     indexEntries = indexEntries == null ? List.of() : indexEntries;
+    removedValues = removedValues == null ? new RemovedValues(List.of(), true) : removedValues;
   }
+
+  /**
+   * The committed values that the replica's own cleaner has removed because it lacks the marker,
+   * and that another replica still serves.
+   *
+   * @param areAll false if there may be more
+   */
+  public record RemovedValues(List<Long> offsets, boolean areAll) {}
 
   /**
    * An entry of a replica's .txnindex files.
@@ -76,7 +90,19 @@ public record LossDetail(
   }
 
   /** Both ends are inclusive, and are milliseconds since the epoch. */
-  public record Period(long fromMs, long untilMs) {}
+  public record Period(long fromMs, long untilMs) {
+    /** From the earliest time to the latest; empty if any period is null. */
+    public static Optional<Period> span(List<Period> periods) {
+      return periods.stream().anyMatch(Objects::isNull)
+          ? Optional.empty()
+          : periods.stream()
+              .reduce(
+                  (one, other) ->
+                      new Period(
+                          Math.min(one.fromMs, other.fromMs),
+                          Math.max(one.untilMs, other.untilMs)));
+    }
+  }
 
   /**
    * Distinct keys.
@@ -135,7 +161,7 @@ public record LossDetail(
   }
 
   public static LossDetail among(Candidates possible) {
-    return new LossDetail(Offsets.of(possible), null, null, null, null, null, null);
+    return new LossDetail(Offsets.of(possible), null, null, null, null, null, null, null, null);
   }
 
   public LossDetail writtenAt(TimelineEntry time) {
@@ -147,31 +173,81 @@ public record LossDetail(
         keys,
         decidedMs,
         firstLedMs,
-        indexEntries);
+        indexEntries,
+        ledMs,
+        removedValues);
   }
 
   public LossDetail decidedAt(OptionalLong ms) {
     return ms.isEmpty()
         ? this
         : new LossDetail(
-            possible, written, transactionalId, keys, ms.getAsLong(), firstLedMs, indexEntries);
+            possible,
+            written,
+            transactionalId,
+            keys,
+            ms.getAsLong(),
+            firstLedMs,
+            indexEntries,
+            ledMs,
+            removedValues);
   }
 
-  public LossDetail firstLedAt(Long ms) {
-    return new LossDetail(possible, written, transactionalId, keys, decidedMs, ms, indexEntries);
+  public LossDetail ledAt(Long firstMs, Long knownMs) {
+    return new LossDetail(
+        possible,
+        written,
+        transactionalId,
+        keys,
+        decidedMs,
+        firstMs,
+        indexEntries,
+        knownMs,
+        removedValues);
+  }
+
+  public LossDetail with(RemovedValues values) {
+    return new LossDetail(
+        possible,
+        written,
+        transactionalId,
+        keys,
+        decidedMs,
+        firstLedMs,
+        indexEntries,
+        ledMs,
+        values);
   }
 
   public LossDetail withIndexEntries(List<IndexEntry> entries) {
-    return new LossDetail(possible, written, transactionalId, keys, decidedMs, firstLedMs, entries);
+    return new LossDetail(
+        possible,
+        written,
+        transactionalId,
+        keys,
+        decidedMs,
+        firstLedMs,
+        entries,
+        ledMs,
+        removedValues);
   }
 
   public LossDetail withTransactionalId(String id) {
-    return new LossDetail(possible, written, id, keys, decidedMs, firstLedMs, indexEntries);
+    return new LossDetail(
+        possible, written, id, keys, decidedMs, firstLedMs, indexEntries, ledMs, removedValues);
   }
 
   public LossDetail with(Keys others) {
     return new LossDetail(
-        possible, written, transactionalId, others, decidedMs, firstLedMs, indexEntries);
+        possible,
+        written,
+        transactionalId,
+        others,
+        decidedMs,
+        firstLedMs,
+        indexEntries,
+        ledMs,
+        removedValues);
   }
 
   /** Whether a finding's timeline has one outage, and no other outage can be the cause. */

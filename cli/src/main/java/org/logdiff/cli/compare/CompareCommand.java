@@ -167,6 +167,11 @@ public final class CompareCommand extends ConsoleCommand {
 
   @Mixin private DetailOptions details;
 
+  @Option(
+      names = "--by-partition",
+      description = "Show only the verdict, and one line for each broken partition.")
+  private boolean isByPartition;
+
   @Mixin private OutputOptions output;
 
   @Option(
@@ -232,6 +237,11 @@ public final class CompareCommand extends ConsoleCommand {
   @Override
   public Integer call() {
     Detail detail = details.given(spec.commandLine(), console);
+    for (String other : List.of("--plan", "--verbose", "--quiet", "--all")) {
+      if (isByPartition && spec.commandLine().getParseResult().hasMatchedOption(other)) {
+        throw problem("--by-partition cannot be combined with " + other);
+      }
+    }
     ComparisonRequest request = request();
     String objection = output.objection(request.directories());
     if (objection != null) {
@@ -498,6 +508,7 @@ public final class CompareCommand extends ConsoleCommand {
             console,
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
+                    .byPartition(isByPartition)
                     .render(shown, remembered, text)));
     boolean written =
         FormOptions.writeTo(
@@ -513,6 +524,7 @@ public final class CompareCommand extends ConsoleCommand {
                 page ->
                     new HtmlReport(tool(redaction), run, keys, console.brokerNames())
                         .provingAll(showsAll || !chosenFindings.isEmpty())
+                        .numberedAsIn(shown)
                         .with(console.printable().inputs())
                         .with(
                             PageCleaners.read(

@@ -21,7 +21,6 @@ import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.ScratchFile;
-import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.TopicPartition;
 
 /** What comparing the session's replicas has given, compared when it is first needed. */
@@ -187,11 +186,12 @@ final class Comparisons {
   /** The findings of a result, numbered from 1 in the order of their causes. */
   static List<Numbered> numbered(Result<ComparisonReport> result) {
     List<Numbered> findings = new ArrayList<>();
-    for (List<PlacedFinding> cause : new ComparisonSummary(result).causes().findingsByCause()) {
-      for (PlacedFinding placed : PlacedFinding.withEachMarker(cause)) {
-        findings.add(new Numbered(findings.size() + 1, placed.partition(), placed.finding()));
-      }
-    }
+    new ComparisonSummary(result)
+        .numbered()
+        .forEachOrdered(
+            placed ->
+                findings.add(
+                    new Numbered(findings.size() + 1, placed.partition(), placed.finding())));
     return findings;
   }
 

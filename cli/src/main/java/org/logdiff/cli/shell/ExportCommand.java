@@ -107,6 +107,7 @@ final class ExportCommand extends SessionCommand {
               new HtmlReport(
                       runner.tool(), run, session().settings().keys(), session().comparedNames())
                   .provingAll(!chosen.isEmpty())
+                  .numberedAsIn(whole.getValue())
                   .with(session().printableForFindings().inputs())
                   .with(
                       PageCleaners.read(

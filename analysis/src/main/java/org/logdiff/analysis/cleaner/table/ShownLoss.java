@@ -138,7 +138,21 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   }
 
   private static boolean isRecord(Finding finding, long offset) {
-    return finding.fault().records().stream().anyMatch(range -> range.contains(offset));
+    return records(finding).anyMatch(range -> range.contains(offset));
+  }
+
+  /** Those of the fault, and the committed values that they have replaced. */
+  private static Stream<OffsetRange> records(Finding finding) {
+    return Stream.concat(
+        replacedValues(finding).map(offset -> new OffsetRange(offset, offset)),
+        finding.fault().records().stream());
+  }
+
+  private static Stream<Long> replacedValues(Finding finding) {
+    return finding.detail().loss().removedValues().offsets().stream()
+        .filter(
+            offset ->
+                finding.fault().records().stream().noneMatch(range -> range.contains(offset)));
   }
 
   private static SortedSet<Long> offsets(Finding finding, TableRequest request, int most) {
@@ -151,7 +165,7 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
             .filter(offset -> isRecord(finding, offset))
             .findFirst()
             .orElse(0L);
-    return finding.fault().records().stream()
+    return records(finding)
         .flatMapToLong(range -> LongStream.rangeClosed(Math.max(from, range.first()), range.last()))
         .limit(most)
         .boxed()
@@ -181,9 +195,11 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
     return place().filter(range -> range.count() == 1).map(OffsetRange::first);
   }
 
-  /** Whether the records are committed ones that aborted records have replaced. */
-  boolean isOfReplacedRecords() {
-    return lack() == Lack.ABORT && finding.fault().event() == LifeEvent.MISLED_CLEANER;
+  /** Whether the record is a committed one that an aborted record has replaced. */
+  boolean isReplaced(long offset) {
+    return lack() == Lack.ABORT
+        && (finding.fault().event() == LifeEvent.MISLED_CLEANER
+            || finding.detail().loss().removedValues().offsets().contains(offset));
   }
 
   boolean hasOtherCauses() {
@@ -191,8 +207,6 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   }
 
   long recordCount() {
-    return recordOffsets.isEmpty()
-        ? 0
-        : finding.fault().records().stream().mapToLong(OffsetRange::count).sum();
+    return recordOffsets.isEmpty() ? 0 : records(finding).mapToLong(OffsetRange::count).sum();
   }
 }

@@ -67,7 +67,7 @@ record TableRows(
         .anyMatch(
             held ->
                 !loss.lack().isMarker()
-                    || loss.isOfReplacedRecords()
+                    || loss.isReplaced(offset)
                     || (!held.type().isMarker()
                         && Objects.equals(
                             held.transactionalProducerId(), loss.finding().producerId())));
@@ -123,7 +123,7 @@ record TableRows(
 
   private Fate pastOfRecord(ShownLoss loss, long offset, int replica) {
     boolean lacksIt = loss.lackedBy().contains(columns.get(replica).replica());
-    if (loss.isOfReplacedRecords()) {
+    if (loss.isReplaced(offset)) {
       return lacksIt ? Fate.REPLACED_BY_ABORTED : Fate.COMPACTED;
     }
     return switch (loss.lack()) {
@@ -187,8 +187,10 @@ record TableRows(
     }
     // A cleaner removes a tombstone or marker only after the records that it ends.
     boolean hasRecords =
-        !loss.isOfReplacedRecords()
-            && records.stream().anyMatch(offset -> forecasts.get(replica).get(offset).isPresent());
+        records.stream()
+            .anyMatch(
+                offset ->
+                    !loss.isReplaced(offset) && forecasts.get(replica).get(offset).isPresent());
     if (hasRecords || place.first() < column.logStartOffset()) {
       return Fate.ABSENT;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
@@ -155,20 +156,34 @@ public final class AbsencesOfLoss {
       detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
     }
     if (!inOrder.isEmpty() && inOrder.get(0).isOver()) {
-      detail = detail.with(detail.loss().firstLedAt(firstElectionAfter(inOrder.get(0), r)));
+      long backMs = inOrder.get(0).untilMs();
+      detail =
+          detail.with(
+              detail
+                  .loss()
+                  .ledAt(
+                      firstLed(r, backMs, event -> event.kind() != PartitionEvent.Kind.SNAPSHOT),
+                      firstLed(r, backMs, any -> true)));
+    } else if (inOrder.isEmpty() && r >= 0 && detail.loss().written() != null) {
+      long lostMs = detail.loss().written().untilMs() + CLOCK_SKEW_MS;
+      detail = detail.with(detail.loss().ledAt(null, firstLed(r, lostMs, any -> true)));
     }
     return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding)
         .with(timeline, exhibits)
         .withDetail(detail);
   }
 
-  /** Null if the replica has not led since, or a metadata snapshot hides when it began to. */
-  private Long firstElectionAfter(ClusterWord.Absence absence, int r) {
-    int node = context.replicas().get(r).nodeId().orElseThrow();
+  /**
+   * Null if the replica has not led since that time.
+   *
+   * @param goesOn false for an event that ends the search, as a snapshot hides earlier elections
+   */
+  private Long firstLed(int r, long fromMs, Predicate<PartitionEvent> goesOn) {
+    Optional<Integer> node = context.replicas().get(r).nodeId();
     return context.cluster().leadership().past().stream()
-        .filter(event -> event.timestampMs() >= absence.untilMs())
-        .takeWhile(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
-        .filter(event -> event.leader() == node)
+        .filter(event -> event.timestampMs() >= fromMs)
+        .takeWhile(goesOn)
+        .filter(event -> node.equals(Optional.of(event.leader())))
         .findFirst()
         .map(PartitionEvent::timestampMs)
         .orElse(null);

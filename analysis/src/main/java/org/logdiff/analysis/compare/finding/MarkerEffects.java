@@ -3,6 +3,8 @@ package org.logdiff.analysis.compare.finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.LossDetail.RemovedValues;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
@@ -17,6 +19,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
 /** What consumers see of a replica that ends a transaction in the wrong way, or not at all. */
 final class MarkerEffects {
   private static final int KEYS_LISTED = 10;
+
+  /** Of each transaction, so that thousands of lost markers do not read every key again. */
+  private static final int KEYS_SEARCHED = 20;
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;
@@ -67,6 +72,48 @@ final class MarkerEffects {
       effects.addAll(ofKey);
     }
     return effects;
+  }
+
+  /**
+   * The committed values that another replica serves, and that this one has compacted away: in
+   * favour of aborted records, or as the records of an aborted transaction.
+   */
+  RemovedValues removedValues(TransactionPart part, int r) {
+    int other = withMarker(part, r);
+    Optional<ProducerEvent.Kind> own = transactions.ownOutcome(r, part);
+    Optional<Boolean> isCommit = decisions.settled(part);
+    if (other < 0
+        || own.isEmpty()
+        || isCommit.isEmpty()
+        || isCommit.get() == (own.get() == ProducerEvent.Kind.COMMIT)) {
+      return new RemovedValues(List.of(), true);
+    }
+    List<KeyEvaluation> written = keys.writtenIn(part);
+    List<Long> offsets = new ArrayList<>();
+    for (KeyEvaluation key : written.subList(0, Math.min(written.size(), KEYS_SEARCHED))) {
+      KeyRecord value = new KeyView(key, context, transactions).committed(other);
+      if (value != null
+          && !value.isTombstone()
+          && !value.isOn(r)
+          && context.ranges().get(r).covers(value.offset())
+          && (isCommit.get()
+              ? part.equals(key.partOf(value))
+              : key.history.records().stream()
+                  .anyMatch(
+                      later ->
+                          later.offset() > value.offset() && part.equals(key.partOf(later))))) {
+        offsets.add(value.offset());
+      }
+    }
+    return new RemovedValues(offsets.stream().sorted().toList(), written.size() <= KEYS_SEARCHED);
+  }
+
+  /** Another replica that has not lost the marker; -1 if there is none. */
+  private int withMarker(TransactionPart part, int r) {
+    return IntStream.range(0, context.replicas().size())
+        .filter(q -> q != r && transactions.loss(part, q).isEmpty())
+        .findFirst()
+        .orElse(-1);
   }
 
   /** Consumers of a replica on which a transaction stays open wait at its last stable offset. */
@@ -134,10 +181,7 @@ final class MarkerEffects {
 
   private List<Effect> keyEffects(KeyEvaluation key, TransactionPart part, int r) {
     KeyView view = new KeyView(key, context, transactions);
-    int other = -1;
-    for (int q = 0; q < context.replicas().size() && other < 0; q++) {
-      other = q != r && transactions.loss(part, q).isEmpty() ? q : -1;
-    }
+    int other = withMarker(part, r);
     if (other < 0) {
       return List.of();
     }

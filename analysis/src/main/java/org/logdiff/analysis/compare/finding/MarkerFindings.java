@@ -231,7 +231,10 @@ public final class MarkerFindings {
             .filter(each -> decisions.settled(part).equals(Optional.of(each.isCommit())))
             .map(CoordinatorWord.Decision::decidedMs)
             .orElse(OptionalLong.empty());
-    return Detail.of(LossDetail.among(place.possible()).decidedAt(decidedMs))
+    return Detail.of(
+            LossDetail.among(place.possible())
+                .decidedAt(decidedMs)
+                .with(effects.removedValues(part, replica)))
         .with(
             Fact.OUTCOME_IS_ONLY_LIKELY,
             isCommit(kind).isPresent()

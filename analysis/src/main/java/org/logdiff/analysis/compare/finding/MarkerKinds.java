@@ -239,17 +239,17 @@ final class MarkerKinds {
     if (kind.kind() != FindingKind.LOST_END_MARKER) {
       return List.of();
     }
+    Optional<String> ifCommit = recordsAlsoLost(part, true);
+    Optional<String> ifAbort = recordsAlsoLost(part, false);
+    String nothing = "nothing else is missing";
     List<Step> steps = new ArrayList<>();
-    for (boolean isCommit : new boolean[] {true, false}) {
-      Optional<String> also = recordsAlsoLost(part, isCommit);
-      steps.add(
-          new Step(
-              Confidence.INFERRED,
-              "if it was "
-                  + (isCommit ? "a COMMIT" : "an ABORT")
-                  + ", "
-                  + also.orElse("nothing else is missing"),
-              "section 6"));
+    for (String statement :
+        ifCommit.isEmpty() && ifAbort.isEmpty()
+            ? List.of("whether it was a COMMIT or an ABORT, " + nothing)
+            : List.of(
+                "if it was a COMMIT, " + ifCommit.orElse(nothing),
+                "if it was an ABORT, " + ifAbort.orElse(nothing))) {
+      steps.add(new Step(Confidence.INFERRED, statement, "section 6"));
     }
     steps.add(new Step(Confidence.DERIVED, whereToLook(part.producerId()), "section 6"));
     return steps;

@@ -100,7 +100,13 @@ public final class MisledCleanerFindings {
         .event(LifeEvent.MISLED_CLEANER)
         .detail(
             LostTransactions.withoutRecords(
-                LossDetail.among(places), lost.values(), ValueFindings.Case.keysOf(cases)))
+                LossDetail.among(places)
+                    .with(
+                        new LossDetail.RemovedValues(
+                            lost.keySet().stream().sorted().toList(),
+                            lost.size() >= ValueFindings.Case.keysOf(cases))),
+                lost.values(),
+                ValueFindings.Case.keysOf(cases)))
         .records(lost.keySet().stream().map(at -> new OffsetRange(at, at)).toList())
         .picture(picture.toPicture())
         .build();

@@ -12,7 +12,7 @@ import org.logdiff.cli.output.html.HtmlWriter;
  */
 final class FindingLanes {
   private static final int MOST_LANES = 6;
-  private static final int LANE_HEIGHT = 20;
+  private static final int LANE_HEIGHT = 26;
 
   /** What a finding's number takes of a phone's width. */
   private static final double LABEL_PERCENT = 9;
@@ -31,24 +31,25 @@ final class FindingLanes {
    * Draws as many as find a place.
    *
    * @param numbers of the findings on the page
+   * @param all how many findings the partition has
    */
-  void draw(List<Finding> findings, List<Integer> numbers) throws IOException {
+  void draw(List<Finding> findings, List<Integer> numbers, long all) throws IOException {
     Lanes lanes = new Lanes(MOST_LANES, LABEL_PERCENT);
     int[] lane = new int[findings.size()];
-    int left = 0;
+    int drawn = 0;
     for (int i = 0; i < lane.length; i++) {
       OffsetRange place = possible(findings.get(i));
       lane[i] = -1;
       if (place != null) {
         lane[i] = lanes.place(scale.at(place.first()), scale.at(place.last() + 1));
-        left += lane[i] < 0 ? 1 : 0;
+        drawn += lane[i] < 0 ? 0 : 1;
       }
     }
     if (lanes.used() == 0) {
       return;
     }
     html.begin("div", "class", "track-label").element("strong", "findings");
-    html.text(left == 0 ? "" : " (" + left + " more do not fit)").endLine();
+    html.text(drawn == all ? "" : " (" + drawn + " of " + all + " are drawn)").endLine();
     html.begin(
         "svg",
         "class",
@@ -87,7 +88,7 @@ final class FindingLanes {
         "width",
         scale.width(range.first(), range.last() + 1),
         "y",
-        top + 2,
+        top + 16,
         "height",
         4);
   }
@@ -104,19 +105,17 @@ final class FindingLanes {
     for (OffsetRange range : candidates.isEmpty() ? List.of(likeliest) : scale.joined(candidates)) {
       bar(Mark.CANDIDATE, range, top);
     }
-    double at = scale.middle(OutlineFigure.place(finding).first());
-    if (finding.offset() != null) {
-      at = scale.middle(finding.offset());
-    }
-    String side = at < 4 ? " first" : at > 92 ? " last" : "";
+    // The number stands directly above the left end of its bar.
+    double at = scale.at(possible(finding).first());
+    boolean isLast = at > 100 - LABEL_PERCENT;
     html.element(
         "text",
         "#" + number,
         "class",
-        "tag place" + side,
+        isLast ? "tag last" : "tag",
         "x",
-        at < 4 ? "0%" : at > 92 ? "100%" : Scale.percent(at),
+        isLast ? "100%" : Scale.percent(at),
         "y",
-        top + 18);
+        top + 13);
   }
 }

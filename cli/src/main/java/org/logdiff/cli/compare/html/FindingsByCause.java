@@ -2,13 +2,17 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -42,10 +46,18 @@ final class FindingsByCause {
   private int proofs;
 
   /**
+   * @param numbered all findings, in the order of their numbers
    * @param sections the partitions whose pictures and timelines link to their findings
    * @param provesAll whether the findings that are folded away get their proofs too
    */
-  FindingsByCause(Causes causes, List<PartitionSummary> sections, boolean provesAll) {
+  FindingsByCause(
+      Causes causes,
+      Stream<PlacedFinding> numbered,
+      List<PartitionSummary> sections,
+      boolean provesAll) {
+    Map<List<String>, Integer> all = new HashMap<>();
+    AtomicInteger last = new AtomicInteger();
+    numbered.forEachOrdered(placed -> all.put(identity(placed), last.incrementAndGet()));
     for (List<PlacedFinding> cause : causes.findingsByCause()) {
       groups.addAll(
           cause.stream()
@@ -62,11 +74,18 @@ final class FindingsByCause {
         if (i == 0
             || linked.contains(finding)
             || (i < MOST_LISTED_ALIKE && numbers.size() < MOST_LISTED)) {
-          numbers.put(finding, numbers.size() + 1);
+          numbers.put(finding, all.get(identity(group.get(i))));
         }
       }
     }
     this.provesAll = provesAll || numbers.size() <= FEW_FINDINGS;
+  }
+
+  /** An example of many markers is another object than the same finding in a list of them all. */
+  private static List<String> identity(PlacedFinding placed) {
+    Finding finding = placed.finding();
+    return Arrays.asList(
+        placed.partition(), finding.replica(), finding.fingerprint(), finding.summary());
   }
 
   /** The findings that the picture and the timeline of a partition with a section show. */

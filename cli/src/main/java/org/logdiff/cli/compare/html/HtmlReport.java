@@ -13,6 +13,7 @@ import org.logdiff.cli.compare.json.SessionJson;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.compare.summary.PartitionTable;
 import org.logdiff.cli.compare.summary.Tallies;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.GivenInputs;
@@ -44,6 +45,7 @@ public final class HtmlReport {
   private final RunJson run;
   private final KeyDisclosure keys;
   private boolean provesAll;
+  private Result<ComparisonReport> whole;
   private GivenInputs inputs = GivenInputs.UNKNOWN;
   private CleanerSection cleaners = CleanerSection.NONE;
   private final BrokerNames brokerNames;
@@ -58,6 +60,12 @@ public final class HtmlReport {
   /** Gives each finding its proof, and not only the first of those that are alike. */
   public HtmlReport provingAll(boolean all) {
     provesAll = all;
+    return this;
+  }
+
+  /** Lets the findings of an excerpt keep the numbers that they have in the whole result. */
+  public HtmlReport numberedAsIn(Result<ComparisonReport> all) {
+    whole = all;
     return this;
   }
 
@@ -101,7 +109,11 @@ public final class HtmlReport {
     int sections =
         ordered.size() <= FEW_PARTITIONS ? ordered.size() : Math.min(MOST_SECTIONS, unwell.size());
     FindingsByCause findings =
-        new FindingsByCause(comparison.causes(), ordered.subList(0, sections), provesAll);
+        new FindingsByCause(
+            comparison.causes(),
+            (whole == null ? comparison : new ComparisonSummary(whole)).numbered(),
+            ordered.subList(0, sections),
+            provesAll);
     failures(html, report.failures());
     new FirstScreen(html, new AskedKeyLines(keyLine), inputs)
         .write(
@@ -111,9 +123,7 @@ public final class HtmlReport {
             findings,
             result.plan());
     NotesSection.write(html, notes);
-    if (unwell.size() > 1) {
-      FleetSection.write(html, reports(unwell));
-    }
+    table(html, comparison.table(), reports(ordered.subList(0, sections)));
     FindingArticle article = new FindingArticle(html, keyLine, new ExhibitItem(html, keys));
     findings.write(html, article, keyLine);
     cleaners.write(html);
@@ -170,6 +180,44 @@ public final class HtmlReport {
             + ".",
         "class",
         "kind");
+    html.endLine();
+  }
+
+  /**
+   * Writes nothing for a single broken partition.
+   *
+   * @param linked those that have a section, in its order
+   */
+  private static void table(HtmlWriter html, PartitionTable table, List<PartitionReport> linked)
+      throws IOException {
+    List<PartitionTable.Line> lines = table.lines();
+    if (lines.size() < 2) {
+      return;
+    }
+    List<String> names = linked.stream().map(PartitionReport::partition).toList();
+    html.begin("section").element("h2", "Broken partitions");
+    html.begin("table", "class", "broken").begin("thead").begin("tr");
+    for (String heading : table.headings()) {
+      html.element("th", heading);
+    }
+    html.end().end().begin("tbody");
+    for (PartitionTable.Line line : lines.subList(0, Math.min(lines.size(), MOST_SECTIONS))) {
+      int number = names.indexOf(line.partition()) + 1;
+      html.begin("tr").begin("th");
+      if (number > 0) {
+        html.element("a", line.partition(), "href", "#" + PartitionHtml.id(number));
+      } else {
+        html.text(line.partition());
+      }
+      html.end();
+      for (String cell : line.cells().subList(1, table.headings().size())) {
+        html.element("td", cell);
+      }
+      html.endLine();
+    }
+    html.end().end();
+
+    more(html, lines.size() - MOST_SECTIONS, "partition", "partitions");
     html.endLine();
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionOutline;
@@ -58,7 +59,8 @@ final class OutlineFigure {
     }
     axis();
     new TransactionLanes(html, scale, legend).draw(partition.transactions(), partition.findings());
-    new FindingLanes(html, scale, legend).draw(shown.findings(), shown.numbers());
+    new FindingLanes(html, scale, legend)
+        .draw(shown.findings(), shown.numbers(), FurtherKeys.count(partition.findings()));
     caption(legend);
     html.endLine();
   }

@@ -31,6 +31,7 @@ record LossFactsJson(
     PeriodJson written,
     PeriodJson decided,
     ConsumersJson consumers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) RemovedJson removedValues,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IndexEntryJson> txnIndex) {
 
   record PeriodJson(String from, String until) {
@@ -55,6 +56,8 @@ record LossFactsJson(
           Optional.ofNullable(loss.placement().asOfMs()).map(Times::of).orElse(null));
     }
   }
+
+  record RemovedJson(long count, boolean countExact, String certainty) {}
 
   record IndexEntryJson(@BrokerName String replica, List<Long> offsets) {}
 
@@ -82,9 +85,17 @@ record LossFactsJson(
         lost.examples().stream()
             .map(key -> KeyJson.of(keys.inPartition(loss.partition(), key), keys))
             .toList(),
-        loss.written().map(PeriodJson::of).orElse(null),
+        loss.written().bound().map(PeriodJson::of).orElse(null),
         loss.decided().map(PeriodJson::of).orElse(null),
         ConsumersJson.of(loss),
+        loss.removedValues()
+            .map(
+                values ->
+                    new RemovedJson(
+                        values.count(),
+                        values.isCountExact(),
+                        values.isProven() ? "proven" : "probable"))
+            .orElse(null),
         loss.indexEntries().stream()
             .map(entry -> new IndexEntryJson(entry.replica(), Names.of(entry.aborted())))
             .toList());

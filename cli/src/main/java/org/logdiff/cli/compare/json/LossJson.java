@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,7 @@ import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.Bytes;
 
@@ -121,7 +123,7 @@ record LossJson(
       Assessment assessment,
       KeyDisclosure keys,
       Map<String, Integer> earlier) {
-    return entries(report)
+    return entries(report, assessment)
         .map(
             group -> {
               int alike =
@@ -132,14 +134,19 @@ record LossJson(
             });
   }
 
-  /** The findings of each entry. */
-  static Stream<FindingGroup> entries(PartitionReport report) {
+  /** The findings of each entry, in the order of the first screen. */
+  static Stream<FindingGroup> entries(PartitionReport report, Assessment assessment) {
+    Map<Finding, Integer> ranks = new IdentityHashMap<>();
+    new Causes(PlacedFinding.of(report.partition(), report.findings(), assessment))
+        .findingsByCause()
+        .forEach(cause -> cause.forEach(each -> ranks.put(each.finding(), ranks.size())));
     return FindingGroup.of(report.findings()).stream()
         .flatMap(
             group ->
                 group.first().key() != null || group.count() > SINGLE_ENTRIES
                     ? Stream.of(group)
-                    : group.findings().stream().map(each -> new FindingGroup(List.of(each))));
+                    : group.findings().stream().map(each -> new FindingGroup(List.of(each))))
+        .sorted(Comparator.comparing(group -> ranks.get(group.first())));
   }
 
   private static LossJson of(

@@ -143,7 +143,7 @@ record PartitionJson(
         report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(),
         PlacementJson.of(report.background().placement()),
         new PartitionSummary(report, result).consequence().orElse(null),
-        LossJson.entries(report)
+        LossJson.entries(report, result.assessment())
             .flatMap(group -> LossFactsJson.of(group, result.assessment(), keys).stream())
             .toList());
   }

@@ -28,6 +28,7 @@ import org.logdiff.cli.output.text.IncidentAccount;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.QuorumLines;
 import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Summary;
@@ -103,6 +104,17 @@ public final class ComparisonSummary {
   /** The partitions that have findings or an open verdict, the gravest first. */
   public List<PartitionSummary> gravestFirst() {
     return gravestFirst;
+  }
+
+  /** A line for each partition that has an error or an open verdict. */
+  public PartitionTable table() {
+    return PartitionTable.of(gravestFirst);
+  }
+
+  /** Every finding and every lost marker, in the order in which all views number them from 1. */
+  public Stream<PlacedFinding> numbered() {
+    return causes.findingsByCause().stream()
+        .flatMap(cause -> PlacedFinding.withEachMarker(cause).stream());
   }
 
   /** The findings of all partitions. */
@@ -266,7 +278,9 @@ public final class ComparisonSummary {
     String tally =
         Phrases.tally(unwell.stream().flatMap(each -> each.findings().stream()).toList());
     String remarks = verdict == Verdict.CONSISTENT && !tally.isEmpty() ? ", with " + tally : "";
-    String consequence = failingCoordinator().orElse(causes.consequence()) + harmDone();
+    String consequence =
+        failingCoordinator().orElse(causes.consequence())
+            + PastHarm.of(gravestFirst, namesPartitions);
     if (partitions.size() == 1 && !StateSummary.widens(report)) {
       PartitionReport only = partitions.get(0);
       return only.partition()
@@ -300,10 +314,6 @@ public final class ComparisonSummary {
                 + missing
                 + ".")
         + consequence;
-  }
-
-  private String harmDone() {
-    return gravestFirst.stream().flatMap(each -> each.harmDone().stream()).findFirst().orElse("");
   }
 
   private Optional<String> failingCoordinator() {

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.LossDetail.Keys;
@@ -23,7 +25,9 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
+import org.logdiff.cli.output.text.RemovedValues;
 import org.logdiff.cli.output.text.Symptom;
+import org.logdiff.cli.output.text.WrittenTimes;
 
 /**
  * What one replica of one partition lacks: a tombstone, a transaction marker, or several of one
@@ -87,9 +91,31 @@ public record Loss(List<PlacedFinding> findings) {
     return FindingCertainty.of(all().toList());
   }
 
-  /** The first screen's words for this loss alone; empty for a mere warning. */
+  /**
+   * The {@link #certainty} in words; empty for a mere warning. The first screen's words are about a
+   * replica and its plan, and serve only where they say the same of this loss.
+   */
   public Optional<String> howSure() {
-    return new Causes(findings).certainty();
+    Optional<String> ofReplica = new Causes(findings).certainty();
+    Assessment partition = first().assessment();
+    if (!first().isLoss() || partition == null || partition.restsOnStatement()) {
+      return ofReplica;
+    }
+    if (certainty() != FindingCertainty.PROVEN) {
+      return findings.stream().anyMatch(PlacedFinding::isOnlyProbable)
+          ? ofReplica
+          : ofReplica.map(any -> "this loss is probable, but not proven");
+    }
+    boolean hasOpenType = kind() == Lack.ANY_MARKER || isKindInDoubt();
+    if (all().anyMatch(MissedKinds::isMissedOrReopened)
+        || all().anyMatch(MissedKinds::mayBeTombstone)) {
+      return ofReplica;
+    }
+    return ofReplica.map(
+        words ->
+            hasOpenType
+                ? "the loss is proven, but the marker's type is not"
+                : partition.keyRepair().isPresent() ? "the loss is proven" : words);
   }
 
   /** Whether the files fit another kind too. The other facts hold for {@link #kind}. */
@@ -129,29 +155,18 @@ public record Loss(List<PlacedFinding> findings) {
         .filter(span -> !offsets().map(Offsets::span).equals(Optional.of(span)));
   }
 
-  /** When the missing records were probably written; empty unless that is known of each. */
-  public Optional<Period> written() {
-    return span(all().map(finding -> finding.detail().loss().written()).toList());
+  /** When the missing records were probably written. */
+  public WrittenTimes written() {
+    return new WrittenTimes(all().toList());
   }
 
   /** When the coordinators decided the outcomes; empty unless that is known of each. */
   public Optional<Period> decided() {
-    return span(
+    return Period.span(
         all()
             .map(finding -> finding.detail().loss().decidedMs())
             .map(ms -> ms == null ? null : new Period(ms, ms))
             .toList());
-  }
-
-  private static Optional<Period> span(List<Period> periods) {
-    return periods.stream().anyMatch(Objects::isNull)
-        ? Optional.empty()
-        : periods.stream()
-            .reduce(
-                (one, other) ->
-                    new Period(
-                        Math.min(one.fromMs(), other.fromMs()),
-                        Math.max(one.untilMs(), other.untilMs())));
   }
 
   /** Of the markers, as far as they are known; empty for tombstones. */
@@ -240,6 +255,24 @@ public record Loss(List<PlacedFinding> findings) {
         .map(each -> each.detail().loss().firstLedMs())
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder());
+  }
+
+  /**
+   * When the replica was the leader after the loss; empty if the evidence shows no such time, or
+   * its consumers would not have noticed.
+   */
+  public Optional<Long> ledMs() {
+    return all()
+        .filter(
+            each ->
+                Symptom.of(each) != Symptom.NONE_SEEN && !KindMeaning.of(each).isOfReplicaBehind())
+        .map(each -> each.detail().loss().ledMs())
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder());
+  }
+
+  public Optional<RemovedValues> removedValues() {
+    return RemovedValues.of(findings);
   }
 
   /** Those of the first marker's transaction. */

@@ -65,7 +65,7 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
               words.heading() + (namesPartitions ? " in " + loss.partition() : ""),
               heading -> new OfReplica(heading, new ArrayList<>()))
           .rows()
-          .add(new Row(words.missing(), words.effect(), words.present(), loss.count()));
+          .add(new Row(words.missing(), words.effectWithTip(), words.present(), loss.count()));
     }
     long others = losses.stream().skip(MOST_ROWS).mapToLong(Loss::count).sum();
     return new LossRows(List.copyOf(lists.values()), others, hidesKeys);

@@ -5,7 +5,6 @@ import java.util.List;
 import org.logdiff.cli.compare.summary.PartitionSummary.Fact;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.OutageTimes;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * A whole {@link Loss} in a few labelled lines, with which the shell and the page begin a finding.
@@ -22,12 +21,7 @@ public final class LossSheet {
     facts.add(new Fact("Status", words.present()));
     OutageTimes.of(loss.all().toList())
         .map(times -> new Fact("Out of the ISR", times))
-        .or(
-            () ->
-                loss.written()
-                    .map(
-                        times ->
-                            new Fact("Written", Times.readable(times.fromMs(), times.untilMs()))))
+        .or(() -> loss.written().inWords().map(times -> new Fact("Written", times)))
         .ifPresent(facts::add);
     loss.howSure().ifPresent(sure -> facts.add(new Fact("How sure", sure)));
     return facts;

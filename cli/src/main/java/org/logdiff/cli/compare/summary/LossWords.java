@@ -64,8 +64,22 @@ public final class LossWords {
         + decision();
   }
 
-  /** Sentences. */
+  /** Sentences. They go into tickets, so they name no option. */
   public String effect() {
+    return effectOnConsumers()
+        + loss.removedValues()
+            .map(values -> " Its cleaner has " + values.inWords() + ".")
+            .orElse("");
+  }
+
+  /** The same with the option that lists the deleted keys, if they are only counted. */
+  String effectWithTip() {
+    return loss.kind().isMarker() || isOne()
+        ? effect()
+        : effect().replaceFirst("\\.$", " (--deleted-keys FILE).");
+  }
+
+  private String effectOnConsumers() {
     if (isOnAllReplicas()) {
       return loss.first().finding().effects().stream()
               .findFirst()
@@ -79,14 +93,23 @@ public final class LossWords {
             && loss.symptom() != Symptom.STUCK
             && loss.symptom() != Symptom.WRONG_OUTCOME;
     String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
-    // The name of a directory keeps its case.
-    if (effect.startsWith(loss.replica())
-        && BrokerId.of(loss.replica()) instanceof BrokerId.Directory) {
-      return (isConditional ? "If so, " : "") + effect;
+    if (!isConditional) {
+      return capital(effect);
     }
-    return isConditional
-        ? "If so, " + Character.toLowerCase(effect.charAt(0)) + effect.substring(1)
-        : Phrases.capital(effect);
+    return "If so, "
+        + (beginsWithDirectory(effect)
+            ? effect
+            : Character.toLowerCase(effect.charAt(0)) + effect.substring(1));
+  }
+
+  private String capital(String sentence) {
+    return beginsWithDirectory(sentence) ? sentence : Phrases.capital(sentence);
+  }
+
+  /** The name of a directory keeps its case. */
+  private boolean beginsWithDirectory(String sentence) {
+    return sentence.startsWith(loss.replica())
+        && BrokerId.of(loss.replica()) instanceof BrokerId.Directory;
   }
 
   /** The hashes of a marker's keys, if {@link #effect} only counts them. */
@@ -105,16 +128,25 @@ public final class LossWords {
         + (placement.asOfMs() == null ? "" : " (as of " + Times.readable(placement.asOfMs()) + ")")
         + ". "
         + leadership(placement)
-        + loss.firstLedMs()
-            .filter(ms -> !loss.leaderSinceMs().equals(Optional.of(ms)))
-            .map(
+        + loss.ledMs()
+            .filter(
                 ms ->
-                    " After its outage, "
-                        + loss.replica()
-                        + " first became the leader at "
-                        + Times.readable(ms)
-                        + ".")
+                    !loss.leaderSinceMs().equals(Optional.of(ms))
+                        && (!loss.first().isOnLeader() || loss.firstLedMs().isPresent()))
+            .map(ms -> " " + capital(led(loss, ms, "")))
             .orElse("");
+  }
+
+  /** A sentence that begins with the name of the replica. */
+  static String led(Loss loss, long ms, String partitions) {
+    return loss.replica()
+        + " has led"
+        + partitions
+        + (loss.firstLedMs().equals(Optional.of(ms))
+            ? " since its outage, first at "
+            : " since the loss, for example at ")
+        + Times.readable(ms)
+        + ".";
   }
 
   private String leadership(Placement placement) {
@@ -216,7 +248,7 @@ public final class LossWords {
         + (isProbable() ? "" : "deleted ")
         + (isOne()
             ? "value" + loss.records().map(at -> " (offset " + at.first() + ")").orElse("") + "."
-            : "values of " + keysInShort() + " (--deleted-keys FILE).");
+            : "values of " + keysInShort() + ".");
   }
 
   private String effectOfMarker() {
@@ -230,21 +262,27 @@ public final class LossWords {
           + (isOneRecord ? "), which has" : "), which have")
           + " been replaced or deleted since. Consumers get the same from each replica.";
     }
-    Symptom symptom = loss.symptom();
+    // A committed value that the replica alone has removed speaks for the likelier outcome.
+    boolean isLikely = loss.symptom() == Symptom.WRONG_OUTCOME && loss.removedValues().isPresent();
+    Symptom symptom =
+        !isLikely
+            ? loss.symptom()
+            : loss.kind() == Lack.ABORT ? Symptom.ABORTED_READ : Symptom.COMMITTED_HIDDEN;
+    String probably = isLikely ? "probably " : "";
     boolean isOfOwnRecords =
         (symptom == Symptom.ABORTED_READ && loss.kind() == Lack.ABORT)
             || (symptom == Symptom.COMMITTED_HIDDEN && loss.kind() == Lack.COMMIT);
     if (isOfOwnRecords && !isBehind() && loss.records().isPresent() && lostKeys.count() > 0) {
       return (symptom == Symptom.ABORTED_READ
-              ? does("serve") + " the aborted "
-              : does("hide") + " the committed ")
+              ? does(probably + "serve") + " the aborted "
+              : does(probably + "hide") + " the committed ")
           + (loss.records().get().count() == 1 ? "record" : "records")
           + records()
           + " ("
           + keysInShort()
           + ").";
     }
-    return Stream.concat(Stream.of(symptom(symptom)), written(keysInShort()).stream())
+    return Stream.concat(Stream.of(symptom(loss.symptom())), written(keysInShort()).stream())
         .collect(Collectors.joining(" "));
   }
 

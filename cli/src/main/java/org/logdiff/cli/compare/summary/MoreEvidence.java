@@ -12,6 +12,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.cli.output.text.WrittenTimes;
 
 /** Names the files that were not given, and that can sharpen the answer about some losses. */
 final class MoreEvidence {
@@ -47,19 +48,22 @@ final class MoreEvidence {
 
   /** A plan that ends with a question says itself where the history is. */
   private static Optional<String> history(List<PlacedFinding> losses) {
-    return losses.stream()
-        .filter(placed -> placed.assessment().question().isEmpty())
-        .filter(placed -> placed.finding().timeline().stream().noneMatch(TimelineEntry::isAbsence))
-        .filter(placed -> placed.assessment().facts().comparison().premises().brokerLogs() == null)
-        .findFirst()
-        .map(MoreEvidence::history);
+    List<PlacedFinding> undated =
+        losses.stream()
+            .filter(placed -> placed.assessment().question().isEmpty())
+            .filter(
+                placed -> placed.finding().timeline().stream().noneMatch(TimelineEntry::isAbsence))
+            .filter(
+                placed -> placed.assessment().facts().comparison().premises().brokerLogs() == null)
+            .toList();
+    return undated.isEmpty() ? Optional.empty() : Optional.of(hint(undated));
   }
 
-  private static String history(PlacedFinding loss) {
-    Assessment partition = loss.assessment();
+  private static String hint(List<PlacedFinding> undated) {
+    Assessment partition = undated.get(0).assessment();
     String period =
-        loss.finding().timeline().stream()
-            .findFirst()
+        new WrittenTimes(undated.stream().map(PlacedFinding::finding).toList())
+            .narrowest()
             .map(first -> " that reach back to " + Times.readable(first.fromMs()) + ".")
             .orElse(" that cover it.");
     boolean mayHaveMetadataLog =

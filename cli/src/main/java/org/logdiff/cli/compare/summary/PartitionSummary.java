@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.ImpactRuns;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.bulk.LazyList;
@@ -65,6 +65,10 @@ public final class PartitionSummary {
     return report.partition();
   }
 
+  Assessment assessment() {
+    return result.assessment();
+  }
+
   List<PlacedFinding> placedFindings() {
     return findings;
   }
@@ -72,6 +76,16 @@ public final class PartitionSummary {
   /** Orders partitions by their gravest causes. A lower number is graver. */
   public int gravity() {
     return gravity.orElse(Integer.MAX_VALUE);
+  }
+
+  /** Whether it has an error or an open verdict. */
+  public boolean isBroken() {
+    return gravity.isPresent() || report.verdict() != Verdict.CONSISTENT;
+  }
+
+  /** The errors, and the findings that leave the verdict open. */
+  List<PlacedFinding> graveFindings() {
+    return causes.graveFindings();
   }
 
   public boolean hasErrors() {
@@ -98,21 +112,9 @@ public final class PartitionSummary {
 
   /** The effect of the gravest cause on consumers or brokers, as the first line would state it. */
   public Optional<String> consequence() {
-    String words = failingCoordinator().orElse(causes.consequence()) + harmDone().orElse("");
+    String words =
+        failingCoordinator().orElse(causes.consequence()) + PastHarm.of(List.of(this), false);
     return Optional.of(words.strip()).filter(any -> !any.isEmpty());
-  }
-
-  /** A fault that is latent now may have been served before. The sentence begins with a space. */
-  Optional<String> harmDone() {
-    return Stream.ofNullable(report.background().readers())
-        .flatMap(List::stream)
-        .filter(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
-        .findFirst()
-        .map(
-            any ->
-                ReaderLines.isProvenRead(List.of(report))
-                    ? " Wrong data has already been read."
-                    : " Wrong data has probably been read.");
   }
 
   /** A coordinator that is down is worse than anything that the consumers of one topic see. */

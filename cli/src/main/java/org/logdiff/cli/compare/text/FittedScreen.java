@@ -2,13 +2,18 @@ package org.logdiff.cli.compare.text;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.PlanOutline;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.LossRows;
+import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.compare.summary.PartitionTable;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.AskedKeyLines;
+import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.PlanSection;
@@ -20,11 +25,13 @@ import org.logdiff.cli.output.text.SummaryText;
 final class FittedScreen {
   private static final int TERMINAL_LINES = 24;
   private static final int TALL_TERMINAL_LINES = 40;
+  private static final int PARTITIONS_NAMED = 2;
 
   private final ComparisonSummary summary;
   private final Plan plan;
   private final KeyLine keys;
   private final Detail detail;
+  private final long broken;
 
   /** These take long to make after a large loss, so all drafts share them. */
   private final LossRows rows;
@@ -36,6 +43,8 @@ final class FittedScreen {
     this.plan = plan;
     this.keys = keys;
     this.detail = detail;
+    broken = summary.gravestFirst().stream().filter(PartitionSummary::isBroken).count();
+
     rows = summary.rows(keys);
     steps = detail == Detail.VERBOSE ? List.of() : PlanSection.lines(plan, detail);
   }
@@ -45,19 +54,50 @@ final class FittedScreen {
       Summary words = summary.in(room).screen(keys, detail);
       if (detail != Detail.SUMMARY
           || room == Room.LEAST
-          || render(words, page.draft())
+          || render(words, false, page.draft())
               <= (room == Room.TIGHT ? TALL_TERMINAL_LINES : TERMINAL_LINES)) {
-        render(words, page);
+        Optional<Summary> withTable =
+            detail == Detail.SUMMARY ? besideTable(words, page) : Optional.empty();
+        render(
+            withTable.orElse(words),
+            withTable.isPresent() || (detail == Detail.VERBOSE && needsTable(words)),
+            page);
         return;
       }
     }
   }
 
+  /** Whether the sentences do not name each broken partition. */
+  private boolean needsTable(Summary words) {
+    return broken > PARTITIONS_NAMED || words.causes().sumsUpPartitions();
+  }
+
+  /**
+   * The words with which the table fits a terminal. It may cost the story of the cause, but no
+   * fact.
+   */
+  private Optional<Summary> besideTable(Summary words, Page page) throws IOException {
+    if (!needsTable(words)
+        || broken > TERMINAL_LINES
+        || columns(summary.table()).width(page) + 2 > Printable.USUAL_LINE_COLUMNS) {
+      return Optional.empty();
+    }
+    if (render(words, true, page.draft()) <= TERMINAL_LINES) {
+      return Optional.of(words);
+    }
+    return words.causes().room() == Room.AMPLE
+        ? besideTable(summary.in(Room.SHORT).screen(keys, detail), page)
+        : Optional.empty();
+  }
+
   /** Returns the number of lines. */
-  private int render(Summary words, Page page) throws IOException {
+  private int render(Summary words, boolean showsTable, Page page) throws IOException {
     SummaryText screen = new SummaryText(page, detail, new AskedKeyLines(keys));
     LossRows shown = rows.beside(words.causes());
     screen.verdict(words);
+    if (showsTable) {
+      table(summary.table(), page);
+    }
     if (detail != Detail.QUIET) {
       losses(shown, words.causes().room(), page);
     }
@@ -65,8 +105,26 @@ final class FittedScreen {
         words,
         plan,
         words.causes().room() == Room.LEAST ? PlanOutline.withLaterStepsFolded(steps) : steps,
-        shown.hidesKeys() ? "Keys: -k. " : "");
+        (needsTable(words) && !showsTable ? "Each partition: --by-partition. " : "")
+            + (shown.hidesKeys() ? "Keys: -k. " : ""));
     return page.heightOnTerminal();
+  }
+
+  /** Prints nothing for a table without lines. */
+  static void table(PartitionTable table, Page page) throws IOException {
+    if (table.lines().isEmpty()) {
+      return;
+    }
+    page.blank();
+    columns(table).render(page, 2);
+
+    page.blank();
+  }
+
+  private static Columns columns(PartitionTable table) {
+    Columns columns = new Columns("llll", table.headings().toArray(String[]::new));
+    table.lines().forEach(line -> columns.add(line.cells().toArray(String[]::new)));
+    return columns;
   }
 
   private static void losses(LossRows losses, Room room, Page page) throws IOException {

@@ -30,6 +30,7 @@ import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.SummaryText;
 
 /** A comparison for people: one screen, or that and the proof. */
@@ -42,6 +43,7 @@ public final class TextRenderer {
   private final KeyDisclosure keys;
   private final Detail detail;
   private final boolean showsAll;
+  private boolean isByPartition;
 
   /**
    * @param showsAll whether the proof has every finding, and a line for every healthy partition
@@ -53,6 +55,12 @@ public final class TextRenderer {
     this.keys = keys;
     this.detail = showsAll && detail != Detail.QUIET ? Detail.VERBOSE : detail;
     this.showsAll = showsAll;
+  }
+
+  /** Prints the verdict and a line for each broken partition, in place of the screen. */
+  public TextRenderer byPartition(boolean isAsked) {
+    isByPartition = isAsked;
+    return this;
   }
 
   /** With what a state file adds. */
@@ -70,6 +78,14 @@ public final class TextRenderer {
     Page page = new Page(out, paint, printable);
     KeyLine keyLine = new KeyLine(printable, keys);
     ComparisonSummary summary = new ComparisonSummary(result);
+    if (isByPartition) {
+      Summary words = summary.screen(keyLine, Detail.SUMMARY);
+      SummaryText brief = new SummaryText(page, Detail.QUIET);
+      brief.verdict(words);
+      FittedScreen.table(summary.table(), page);
+      brief.foot(words, 0);
+      return;
+    }
     new FittedScreen(summary, result.plan(), keyLine, detail).render(page);
     if (detail != Detail.VERBOSE) {
       return;

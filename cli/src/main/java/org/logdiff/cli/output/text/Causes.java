@@ -146,6 +146,14 @@ public final class Causes {
     return findings;
   }
 
+  /** The errors, and the findings that leave the verdict open; the most urgent first. */
+  public List<PlacedFinding> graveFindings() {
+    return causes.stream()
+        .filter(Causes::isGrave)
+        .flatMap(cause -> cause.findings().stream())
+        .toList();
+  }
+
   /** The number of findings that are errors. */
   public long errors() {
     return FurtherKeys.count(

@@ -2,6 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -28,13 +29,23 @@ public final class Columns {
     return rows.stream().map(List::of).toList();
   }
 
-  public void render(Page page, int indent) throws IOException {
+  /** Of the longest line. */
+  public int width(Page page) {
+    return Arrays.stream(widths(page)).sum() + 2 * (alignments.length() - 1);
+  }
+
+  private int[] widths(Page page) {
     int[] widths = new int[alignments.length()];
     for (String[] row : rows) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], Printable.columns(page.shown(row[i])));
       }
     }
+    return widths;
+  }
+
+  public void render(Page page, int indent) throws IOException {
+    int[] widths = widths(page);
     for (int r = 0; r < rows.size(); r++) {
       StringBuilder line = new StringBuilder(" ".repeat(indent));
       for (int i = 0; i < widths.length; i++) {

@@ -29,7 +29,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     return PlacedFinding.areProven(findings());
   }
 
-  /** The sentences about the markers that a replica lacks under every cause. */
+  /** The markers that a replica lacks under every cause, and the values that markers have cost. */
   List<String> provenMarkers() {
     List<String> sentences = new ArrayList<>();
     List<PlacedFinding> lacked = new ArrayList<>();
@@ -44,7 +44,31 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     if (!lacked.isEmpty()) {
       sentences.add(0, markers(lacked));
     }
+    removedValues()
+        .ifPresent(
+            words ->
+                sentences.add(
+                    sentences.isEmpty()
+                        ? words
+                        : sentences.remove(sentences.size() - 1) + " " + words));
     return sentences;
+  }
+
+  private Optional<String> removedValues() {
+    return RemovedValues.of(losses())
+        .map(
+            values -> {
+              List<String> brokers = PlacedFinding.replicas(values.findings());
+              List<String> where = PlacedFinding.partitions(values.findings());
+              return (subject.apply(brokers).equals("It")
+                      ? "Its cleaner has "
+                      : "Compaction on " + Phrases.brokers(brokers) + " has ")
+                  + values.inWords()
+                  + (partitions.size() == 1
+                      ? ""
+                      : " in " + (where.size() == 1 ? where.get(0) : where.size() + " partitions"))
+                  + ".";
+            });
   }
 
   private static boolean isProvenMarker(PlacedFinding placed) {
@@ -104,14 +128,17 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     return String.join(" ", sentences);
   }
 
-  private static String counted(List<PlacedFinding> losses) {
+  /** Beside probable losses, the words show that these keys are among those that differ. */
+  private String counted(List<PlacedFinding> losses) {
     boolean areTombstones =
         losses.stream().allMatch(each -> MissedKinds.choice(each.finding()).isEmpty());
     long count = PlacedFinding.count(losses);
     return (MissedRecords.areUnlistedAmong(losses) ? "at least " : "")
-        + (areTombstones
-            ? Phrases.count(count, "tombstone", "tombstones")
-            : Phrases.count(count, "tombstone or marker", "tombstones or markers"));
+        + (!isProven()
+            ? count + " of their tombstones" + (areTombstones ? "" : " or markers")
+            : areTombstones
+                ? Phrases.count(count, "tombstone", "tombstones")
+                : Phrases.count(count, "tombstone or marker", "tombstones or markers"));
   }
 
   private String doubt(boolean isAnyProven, Room room, boolean isBelowRows) {
@@ -146,7 +173,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
                 + " probably missed "
                 + kinds(probable))
         + (undecided.isEmpty()
-            ? ", but the files do not prove that."
+            ? (isAnyProven ? "." : ", but the files do not prove that.")
             : ", but in "
                 + (undecided.size() == 1 ? undecided.get(0) : undecided.size() + " partitions")
                 + " either side may be wrong.");

@@ -27,7 +27,6 @@ import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Summary.Paragraph;
@@ -354,7 +353,7 @@ final class MissedRecords implements Cause {
                   + ". The other replicas have"
                   + probably
                   + " already compacted away "
-                  + counts()
+                  + counts(findings)
                   + " that it needs.";
           case AT_RISK ->
               " is behind"
@@ -362,7 +361,7 @@ final class MissedRecords implements Cause {
                   + ". Some replicas have"
                   + probably
                   + " already compacted away "
-                  + counts()
+                  + counts(findings)
                   + " that it needs.";
           default ->
               mayBeReopened()
@@ -373,7 +372,7 @@ final class MissedRecords implements Cause {
                       + " that have"
                       + probably
                       + " ended."
-                  : probably + " missed " + counts() + where + ".";
+                  : missed() + where + ".";
         };
   }
 
@@ -382,10 +381,23 @@ final class MissedRecords implements Cause {
     return MissedKinds.isReopened(first) || MissedKinds.isMissedOrReopened(first);
   }
 
+  /** A proven loss stays so beside probable ones. */
+  private String missed() {
+    Map<Boolean, List<PlacedFinding>> byProof =
+        findings.stream()
+            .collect(Collectors.partitioningBy(each -> PlacedFinding.areProven(List.of(each))));
+    if (byProof.get(true).isEmpty()) {
+      return " probably missed " + counts(findings);
+    }
+    return " missed "
+        + counts(byProof.get(true))
+        + (byProof.get(false).isEmpty() ? "" : ", and probably " + counts(byProof.get(false)));
+  }
+
   /** Counts each record as its most likely kind, since "How sure" names the alternatives. */
-  private String counts() {
+  private String counts(List<PlacedFinding> some) {
     Map<String, Long> byName = new LinkedHashMap<>();
-    findings.stream()
+    some.stream()
         .map(PlacedFinding::finding)
         .sorted(Comparator.comparing(Finding::kind))
         .forEach(
@@ -399,10 +411,11 @@ final class MissedRecords implements Cause {
                         ? " of unknown outcome"
                         : "")));
     boolean isInDoubt =
-        findings.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
-    return (areUnlistedAmong(findings) ? "at least " : "")
+        PlacedFinding.areProven(some)
+            && some.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
+    return (areUnlistedAmong(some) ? "at least " : "")
         + (isInDoubt
-            ? Phrases.count(PlacedFinding.count(findings), "record", "records")
+            ? Phrases.count(PlacedFinding.count(some), "record", "records")
                 + " (most likely "
                 + Words.and(counts)
                 + ")"
@@ -503,20 +516,20 @@ final class MissedRecords implements Cause {
           + outages.get()
           + ".";
     }
-    List<TimelineEntry> written =
-        findings.stream().flatMap(placed -> placed.finding().timeline().stream().limit(1)).toList();
-    String unknown = "The files do not show when " + broker + " was out of the ISR";
-    return written.isEmpty()
-        ? unknown + "."
-        : unknown
-            + "; the missed records are from "
-            + Times.readable(
-                written.stream().mapToLong(TimelineEntry::fromMs).min().orElseThrow(),
-                written.stream()
-                    .mapToLong(each -> Objects.requireNonNullElse(each.untilMs(), each.fromMs()))
-                    .max()
-                    .orElseThrow())
-            + ".";
+    return "The files do not show when "
+        + broker
+        + " was out of the ISR."
+        + new WrittenTimes(findings.stream().map(PlacedFinding::finding).toList())
+            .inWords()
+            .map(
+                times ->
+                    (PlacedFinding.count(findings) == 1
+                            ? " The missed record was"
+                            : " The missed records were")
+                        + " written "
+                        + times
+                        + ".")
+            .orElse("");
   }
 
   private String untilReturn() {

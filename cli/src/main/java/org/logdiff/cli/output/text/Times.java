@@ -48,18 +48,22 @@ public final class Times {
 
   /** As in {@code 2026-11-30 21:41:21 to 21:41:27 UTC}: a day is named once, and so is a second. */
   public static String readable(long fromMs, long untilMs) {
+    return readable(fromMs, " to ", untilMs);
+  }
+
+  static String readable(long fromMs, String joint, long untilMs) {
     String from = of(fromMs);
     String until = of(untilMs);
     if (readable(fromMs).equals(readable(untilMs))) {
       return readable(fromMs);
     }
     if (from.length() != COLUMNS || until.length() != COLUMNS) {
-      return readable(fromMs) + " to " + readable(untilMs);
+      return readable(fromMs) + joint + readable(untilMs);
     }
     return day(from)
         + " "
         + clock(from)
-        + " to "
+        + joint
         + (day(from).equals(day(until)) ? clock(until) + " UTC" : readable(untilMs));
   }
 

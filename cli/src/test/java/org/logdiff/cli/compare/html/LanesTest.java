@@ -31,7 +31,7 @@ class LanesTest {
             .build();
     StringBuilder page = new StringBuilder();
     new FindingLanes(new HtmlWriter(page, new Printable(true).brokerNames()), scale, new Legend())
-        .draw(List.of(finding), List.of(1));
+        .draw(List.of(finding), List.of(1), 1);
 
     assertTrue(page.toString().contains("x=\"0.080%\" width=\"79.920%\""), page::toString);
   }
