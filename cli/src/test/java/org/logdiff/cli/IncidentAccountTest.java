@@ -134,7 +134,7 @@ class IncidentAccountTest {
 
   @Test
   void theRowsAndTheQuestionShowTheIdsOfLongKeys() throws IOException {
-    String text = withValuesOnlyOnSecond(2, 10, "--plan");
+    String text = withValuesOnlyOnSecond(2, 10, "--verbose");
     assertSays(text.substring(0, text.indexOf("What to do")), "id=0", "id=1");
     assertSays(text.replaceAll("\\s", ""), longKey(0), longKey(1));
   }

@@ -149,7 +149,7 @@ class ManyPartitionsTest {
     assertEquals(
         List.of(),
         outcomes(request.withLosses(request.losses().postponing(LossOptions.Work.ANSWERS))));
-    assertTrue(run("-p", "foo-0", "--plan").contains("the files fit more than one answer"));
+    assertTrue(run("-p", "foo-0", "--verbose").contains("the files fit more than one answer"));
   }
 
   private static List<String> outcomes(ComparisonRequest request) {

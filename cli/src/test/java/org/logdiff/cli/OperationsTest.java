@@ -128,14 +128,14 @@ class OperationsTest {
             "foo-0");
     assertEquals(
         List.of(
-            "1 stop kafka2=2",
-            "2 simulate-start kafka2=2",
-            "4 wait-until-out-of-isr-and-elr kafka2=2",
-            "5 start kafka2=2",
-            "5 wait-until-in-isr kafka2=2"),
+            "2 stop kafka2=2",
+            "4 simulate-start kafka2=2",
+            "7 wait-until-out-of-isr-and-elr kafka2=2",
+            "9 start kafka2=2",
+            "9 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-on-disk"));
     assertEquals(
-        List.of("2 wait-until-directory-dropped kafka2=2", "5 wait-until-in-isr kafka2=2"),
+        List.of("4 wait-until-directory-dropped kafka2=2", "7 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-by-reassignment"));
     assertEquals(
         "replicas", step(report, "save-copies").at("/instructions/0/hosts/scope").asText());

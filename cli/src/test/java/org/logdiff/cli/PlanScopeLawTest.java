@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -98,9 +99,9 @@ class PlanScopeLawTest {
   }
 
   @Test
-  void aBrokerThatMayHaveCrashedGetsOneLineForWhatOnlyAStartDestroys() throws IOException {
+  void aBrokerThatMayHaveCrashedGetsOneLineAndNoSimulatedStart() throws IOException {
     inSyncWithDamageOn(2).copiedNow(1, 2, 3);
-    List<String> expected = new ArrayList<>(typesOf(actionsOf("compare")));
+    List<String> expected = typesOf(actionsOf("compare"));
     cause(Mishap.DELETED_SEGMENT, 2);
     assertEquals(expected, typesOf(actionsOf("compare")));
 
@@ -108,11 +109,22 @@ class PlanScopeLawTest {
     cluster.copiedNow(1, 2, 3);
     assertEquals(expected, typesOf(actionsOf("compare", "--brokers-were", "running")));
     assertTrue(typesOf(actionsOf("compare", "--brokers-were", "down")).contains("keep-stopped"));
-    expected.add(0, "run-start");
     assertEquals(expected, typesOf(actionsOf("compare")));
-    Path secret =
-        Files.writeString(folder.resolve("secret"), "a secret of more than sixteen bytes");
-    assertEquals(expected, typesOf(actionsOf("compare", "--redact", secret.toString())));
+
+    String line = "If broker 2 is down, run logdiff start before you start it.";
+    for (String text : List.of(textOf(), textOf("--plan"))) {
+      assertTrue(text.contains(line) && !text.contains("foo-1"), text);
+    }
+    assertFalse(textOf("--brokers-were", "running").contains(line));
+  }
+
+  private String textOf(String... options) {
+    List<String> words = new ArrayList<>(List.of("-p", "foo-0"));
+    IntStream.rangeClosed(1, 3).forEach(node -> words.add(cluster.broker(node).toString()));
+    words.addAll(List.of(options));
+    TestConsole test = new TestConsole();
+    Program.run(test.console, words.toArray(String[]::new));
+    return test.out();
   }
 
   @Test

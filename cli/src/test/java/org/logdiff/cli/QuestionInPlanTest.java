@@ -77,7 +77,7 @@ class QuestionInPlanTest {
     String screen = run("compare", "--away", "2");
     assertTrue(
         screen.matches(
-            "(?s).*1\\. If the cluster is still down and unclean leader election is disabled,\\s+start.*then\\s+broker\\s+2\\.\n  2\\. .*"),
+            "(?s).*1\\. If the cluster is still down, start.*then broker 2, if unclean leader election is disabled\\.\n  2\\. .*"),
         screen);
 
     Files.delete(Path.of(brokers.get(0), ".kafka_cleanshutdown"));
@@ -92,20 +92,25 @@ class QuestionInPlanTest {
     assertTrue(
         screen.matches("(?s).*Brokers 1 and 3 have 1 extra key. .*whether the key should exist.*"),
         screen);
-    String plan = run("compare", "-k", "--plan");
+    String plan = run("compare", "-k", "--verbose");
     assertTrue(plan.matches("(?s).*should exist today:\\s+\"[a-z]+\" in topic foo.*"), plan);
     assertFalse(
         screen.contains("--away") || screen.contains("--broker-logs") || screen.contains("correct"),
         screen);
-    assertFalse(run("compare", "--plan").contains("\" in topic foo"));
+    assertFalse(run("compare", "--verbose").contains("\" in topic foo"));
   }
 
   @Test
   void thePlanHasTheCommandForThePast() throws IOException {
     copy(VANISHED_ABORT);
-    String screen = run("compare", "--plan");
     assertTrue(
-        screen.contains("logdiff compare " + String.join(" ", brokers) + " --plan --away BROKERS"),
+        run("compare", "--plan")
+            .contains(
+                "--verbose shows how to ask about a few keys only, or decide by past outages"));
+    String screen = run("compare", "--verbose");
+    assertTrue(
+        screen.contains(
+            "logdiff compare " + String.join(" ", brokers) + " --verbose --away BROKERS"),
         screen);
     assertTrue(screen.contains("--cannot-answer"), screen);
   }
@@ -113,7 +118,7 @@ class QuestionInPlanTest {
   @Test
   void answersWithOppositeResultsAreBothShownAndNeitherIsRecommended() throws IOException {
     copy(VANISHED_ABORT);
-    String screen = run("compare", "--plan").replaceAll(" \\(kafka\\d\\)", "");
+    String screen = run("compare", "--verbose").replaceAll(" \\(kafka\\d\\)", "");
     assertTrue(screen.contains("If the answers name just broker 2: broker 2 is wrong."), screen);
     assertTrue(
         screen.contains(
@@ -128,7 +133,7 @@ class QuestionInPlanTest {
     String screen = run("compare", "--away", "2");
     assertTrue(
         screen.matches(
-            "(?s).*Export the values of foo-0 on broker 2.*Rebuild foo-0 on broker 2[^\n]*only if your statement is true.*"),
+            "(?s).*Export the values of foo-0 on broker 2.*Rebuild foo-0 on broker 2[^\n]*\n[^\n]*only if your statement is true.*"),
         screen);
     assertTrue(screen.contains("How sure: only as sure as your statement"), screen);
 
@@ -158,8 +163,8 @@ class QuestionInPlanTest {
   @Test
   void anAnswerThatTheFilesContradictIsReplaced() throws IOException {
     copy(VANISHED_ABORT);
-    String screen = run("compare", "--away=1", "--plan");
-    assertTrue(screen.contains(brokers.get(2) + " --plan --away BROKERS"), screen);
+    String screen = run("compare", "--away=1", "--verbose");
+    assertTrue(screen.contains(brokers.get(2) + " --verbose --away BROKERS"), screen);
     assertTrue(
         screen.contains(
             "contradict it: if it were true, nothing could explain why the replicas differ."),
@@ -171,7 +176,7 @@ class QuestionInPlanTest {
   void aRedactedReportDoesNotRepeatThePaths() throws IOException {
     copy(VANISHED_ABORT);
     Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123");
-    String plan = run("compare", "--redact", secret.toString(), "--plan");
+    String plan = run("compare", "--redact", secret.toString(), "--verbose");
     assertTrue(plan.contains("logdiff DIR DIR... --away BROKERS"), plan);
     assertFalse(plan.contains(folder.toString()), plan);
   }
@@ -238,8 +243,8 @@ class QuestionInPlanTest {
     copy("diverged-tail");
     String either = withEligible("1,2");
     assertTrue(either.contains("it keeps them if it starts first and is elected"), either);
-    assertTrue(either.contains("start broker 1, then broker 3, then broker 2"), either);
-    assertTrue(either.indexOf("copy foo-0") < either.indexOf("start broker 1, then"), either);
+    assertTrue(either.contains("Start broker 1, then broker 3, then broker 2"), either);
+    assertTrue(either.indexOf("copy foo-0") < either.indexOf("Start broker 1, then"), either);
     assertTrue(
         withEligible("1").contains("it keeps them, because no other replica can be elected"));
     String others = withEligible("2,3");
@@ -251,7 +256,7 @@ class QuestionInPlanTest {
   void aWrongReplicaThatCanBeElectedStartsLast() throws IOException {
     copy("lost-tombstone");
     String screen = withEligible("2,3");
-    assertTrue(screen.contains("start broker 3, then broker 1, then broker 2"), screen);
+    assertTrue(screen.contains("Start broker 3, then broker 1, then broker 2"), screen);
   }
 
   @Test

@@ -410,13 +410,21 @@ public final class Assessment {
 
   /** Whether read_committed consumers of some replica stop earlier than those of another. */
   public boolean hasStuckReplica() {
+    return facts.replicas().stream().anyMatch(this::isStuck);
+  }
+
+  /** Whether an open transaction holds its last stable offset below that of another replica. */
+  public boolean isStuck(AssessedReplica replica) {
     return facts.replicas().stream()
-        .filter(replica -> replica.beyondStable() != null && replica.lastStableOffset() != null)
-        .anyMatch(
-            stuck ->
-                facts.replicas().stream()
-                    .map(ReplicaSummary::lastStableOffset)
-                    .anyMatch(other -> other != null && other > stuck.lastStableOffset()));
+        .anyMatch(each -> each.name().equals(replica.name()) && isStuck(each));
+  }
+
+  private boolean isStuck(ReplicaSummary replica) {
+    return replica.beyondStable() != null
+        && replica.lastStableOffset() != null
+        && facts.replicas().stream()
+            .map(ReplicaSummary::lastStableOffset)
+            .anyMatch(other -> other != null && other > replica.lastStableOffset());
   }
 
   /** Empty unless it is set, on the topic or the brokers. */

@@ -443,7 +443,8 @@ final class FindingActions {
       case LOG_START_BEYOND_LOG_END -> List.of(KEEP_STOPPED, CORRECT_LOG_START);
       case DUPLICATE_PARTITION_DIRECTORY -> List.of(ofDuplicate(finding));
       case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
-      case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
+      case STALLED_CLEANER ->
+          endsWithRebuild(finding) ? List.of() : List.of(ofStalledCleaner(finding));
       case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
       case MISSING_BEGINNING -> List.of(Note.AVOID_ELECTIONS, Note.EXPORT_BEGINNING);
       case POSSIBLY_MISSING_BEGINNING ->
@@ -558,6 +559,19 @@ final class FindingActions {
       return List.of(Note.ASK_COORDINATOR);
     }
     return isOnlyWay ? List.of(ABORT_TRANSACTION) : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
+  }
+
+  /**
+   * A cleaner stops at the last stable offset, which the rebuild of a stuck replica releases. If
+   * the cleaner has stopped for another reason too, the comparison after the repair reports that.
+   */
+  private boolean endsWithRebuild(Finding stall) {
+    return !stall.detail().has(Fact.CLEANER_MET_DAMAGE)
+        && assessment
+            .replica(stall.replica())
+            .filter(this::isRebuilt)
+            .filter(assessment::isStuck)
+            .isPresent();
   }
 
   private static Note ofStalledCleaner(Finding finding) {

@@ -1,10 +1,12 @@
 package org.logdiff.analysis.plan;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.replica.BrokerCopy.Presence;
 
 /** The starts of brokers that a plan has, or cannot do without. Its alternatives do not count. */
 public record NeededStarts(Plan plan) {
@@ -31,6 +33,26 @@ public record NeededStarts(Plan plan) {
         && plan.actions().stream()
             .filter(NeededStarts::changesCluster)
             .anyMatch(action -> needs(action, broker));
+  }
+
+  /**
+   * The brokers that get a replica by reassignment, and whose files fit both a running and a
+   * crashed broker. The plan does not start them, so their start is not simulated.
+   */
+  public List<Broker> leftToOperator() {
+    return plan.actions().stream()
+        .filter(action -> action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
+        .filter(
+            action ->
+                action.targets(Provision.BROKER_MAY_BE_STOPPED).stream()
+                    .anyMatch(
+                        each ->
+                            each.assessment().placement().presenceOf(action.broker())
+                                == Presence.UNKNOWN))
+        .map(Action::broker)
+        .distinct()
+        .filter(broker -> !include(broker))
+        .toList();
   }
 
   private static boolean changesCluster(Action action) {

@@ -8,13 +8,9 @@ import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.PartitionFacts;
 
 /**
@@ -31,39 +27,9 @@ public final class WholeBrokerPlanner {
    * @param ofStarts what else goes wrong when the brokers start, each of one broker
    */
   static Plan of(Plan own, List<PartitionResult> examined, List<PartitionFacts> ofStarts) {
-    if (!new NeededStarts(own).mayExist()) {
-      return own;
-    }
-    Map<Boolean, List<PartitionFacts>> isOutside =
-        ofStarts.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    each ->
-                        each.allFindings().stream()
-                            .anyMatch(
-                                finding -> finding.detail().has(Detail.Fact.OUTSIDE_QUESTION))));
-    Plan repair =
-        isOutside.get(false).isEmpty() ? own : withRepairs(own, examined, isOutside.get(false));
-    List<Action> referrals =
-        isOutside.get(true).stream()
-            .filter(each -> !each.findings().isEmpty())
-            .map(WholeBrokerPlanner::referral)
-            .toList();
-    if (referrals.isEmpty()) {
-      return repair;
-    }
-    List<Plan.Step> steps = new ArrayList<>(repair.draft());
-    steps.add(0, new Plan.Step(referrals, List.of()));
-    steps.sort(Comparator.comparing(step -> step.phase() != Phase.CHECK_FIRST));
-    return Plan.of(steps, List.of());
-  }
-
-  /** A broker that may be running gets no repair for its start, but the command to ask. */
-  private static Action referral(PartitionFacts facts) {
-    Assessment logDir = Assessment.of(facts);
-    PartitionActions actions = new PartitionActions(logDir);
-    actions.add(Note.RUN_START, logDir.replicas().get(0), facts.findings()).in(Phase.KEEP_STOPPED);
-    return actions.toList().get(0);
+    return ofStarts.isEmpty() || !new NeededStarts(own).mayExist()
+        ? own
+        : withRepairs(own, examined, ofStarts);
   }
 
   private static Plan withRepairs(
@@ -111,7 +77,7 @@ public final class WholeBrokerPlanner {
   }
 
   /** Whether the plan starts a broker or rebuilds one of its replicas. */
-  public static boolean isRepaired(Plan plan, Broker broker) {
+  private static boolean isRepaired(Plan plan, Broker broker) {
     return has(plan, STARTS, broker) || has(plan, Set.of(REBUILD_BY_REASSIGNMENT), broker);
   }
 

@@ -32,7 +32,6 @@ import org.logdiff.analysis.plan.NeededStarts;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.WholeBrokerPlanner;
 import org.logdiff.analysis.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
@@ -89,8 +88,7 @@ final class PlannedStarts {
   /** How a plan depends on the start of a broker. */
   private enum Start {
     NONE,
-    /** The plan rebuilds a replica of a broker that either runs or has crashed. */
-    IF_DOWN,
+
     OF_RUNNING_BROKER,
     OF_STOPPED_BROKER
   }
@@ -149,12 +147,7 @@ final class PlannedStarts {
                   .anyMatch(facts -> facts.placement().presenceOf(broker) == Presence.DOWN)
               ? Start.OF_STOPPED_BROKER
               : startOf(broker);
-      List<PartitionFacts> own = findingsOf(each, broker, start == Start.OF_STOPPED_BROKER, report);
-      if (start == Start.IF_DOWN) {
-        add(Assessment.LOG_DIR, broker, logDir, certainHarmIn(own), Placement.UNKNOWN, found);
-      } else {
-        found.addAll(own);
-      }
+      found.addAll(findingsOf(each, broker, start == Start.OF_STOPPED_BROKER, report));
     }
     return found;
   }
@@ -167,14 +160,9 @@ final class PlannedStarts {
         case UNKNOWN, DOWN -> Start.OF_STOPPED_BROKER;
       };
     }
-    if (!starts.includeIfDown(broker)) {
-      return Start.NONE;
-    }
-    return switch (presenceOf(broker)) {
-      case RUNS, PROBABLY_RUNS -> Start.NONE;
-      case UNKNOWN -> WholeBrokerPlanner.isRepaired(plan, broker) ? Start.IF_DOWN : Start.NONE;
-      case DOWN -> Start.OF_STOPPED_BROKER;
-    };
+    return starts.includeIfDown(broker) && presenceOf(broker) == Presence.DOWN
+        ? Start.OF_STOPPED_BROKER
+        : Start.NONE;
   }
 
   /** As the planner sees the broker, if the command has examined one of its replicas. */
@@ -193,14 +181,6 @@ final class PlannedStarts {
                     : partition.placement().presenceOf(broker))
         .max(Comparator.naturalOrder())
         .orElseGet(() -> cluster.copies().of(node).presence());
-  }
-
-  private static List<Finding> certainHarmIn(List<PartitionFacts> partitions) {
-    return partitions.stream()
-        .flatMap(each -> each.findings().stream())
-        .filter(each -> each.kind().isOfStart())
-        .map(each -> each.withDetail(each.detail().with(Detail.Fact.OUTSIDE_QUESTION, true)))
-        .toList();
   }
 
   private static boolean isAffordable(List<LogDirectory> logDirs) throws IOException {

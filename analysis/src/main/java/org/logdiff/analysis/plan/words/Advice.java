@@ -19,13 +19,15 @@ import org.logdiff.analysis.plan.Operation;
  * @param spelledOut for a type of operation, the index of the instruction that asks for it
  * @param undo for a save, how its content is put back. Nobody runs these commands to follow the
  *     plan
+ * @param shortTitle for a title that does not fit one line; null if there is none
  */
 public record Advice(
     String title,
     List<Instruction> instructions,
     String risk,
     Map<Operation.Type, Integer> spelledOut,
-    List<Instruction> undo) {
+    List<Instruction> undo,
+    ShortTitle shortTitle) {
   public Advice {
     instructions = List.copyOf(instructions);
     spelledOut = Map.copyOf(spelledOut);
@@ -37,16 +39,34 @@ public record Advice(
    * @param hosts where the commands that need a log dir run; null for the action's own broker
    * @param logDir the log dir that the commands are for, as it was read; null for the one that has
    *     the files that they name
+   * @param isContingency whether it applies only if a check or a command fails. Its text then
+   *     begins with that condition, because people read it below the last step
    */
-  public record Instruction(String text, List<Command> commands, Nodes hosts, Path logDir) {
+  public record Instruction(
+      String text, List<Command> commands, Nodes hosts, Path logDir, boolean isContingency) {
     public Instruction {
       commands = List.copyOf(commands);
+    }
+
+    Instruction(String text, List<Command> commands, Nodes hosts, Path logDir) {
+      this(text, commands, hosts, logDir, false);
     }
 
     Instruction(String text, List<Command> commands) {
       this(text, commands, null, null);
     }
+
+    Instruction asContingency() {
+      return new Instruction(text, commands, hosts, logDir, true);
+    }
   }
+
+  /**
+   * @param text an imperative sentence without its full stop
+   * @param caution the sentences that nobody may miss, even on a screen without the instructions;
+   *     can be empty
+   */
+  record ShortTitle(String text, String caution) {}
 
   /**
    * For each of a step's operations, the index of the instruction whose commands follow it. An
@@ -90,16 +110,21 @@ public record Advice(
     Instruction own = all.get(index);
     all.set(
         index, new Instruction(sentences + " " + own.text, own.commands, own.hosts, own.logDir));
-    return new Advice(title, all, risk, spelledOut, undo);
+    return new Advice(title, all, risk, spelledOut, undo, shortTitle);
   }
 
   /** The same advice, with another instruction before all of its own. */
   Advice after(Instruction first) {
+    return inserting(0, first);
+  }
+
+  /** The same advice, with another instruction before one of its own. */
+  Advice inserting(int index, Instruction added) {
     List<Instruction> all = new ArrayList<>(instructions);
-    all.add(0, first);
+    all.add(index, added);
     Map<Operation.Type, Integer> moved = new HashMap<>(spelledOut);
-    moved.replaceAll((type, index) -> index + 1);
-    return new Advice(title, all, risk, moved, undo);
+    moved.replaceAll((type, place) -> place < index ? place : place + 1);
+    return new Advice(title, all, risk, moved, undo, shortTitle);
   }
 
   /** The same advice, which begins with a save and has that save's way back too. */
@@ -110,22 +135,37 @@ public record Advice(
             instructions,
             risk,
             spelledOut,
-            Stream.concat(save.undo.stream(), undo.stream()).toList());
+            Stream.concat(save.undo.stream(), undo.stream()).toList(),
+            shortTitle);
     for (int i = save.instructions.size() - 1; i >= 0; i--) {
       all = all.after(save.instructions.get(i));
     }
     return all;
   }
 
-  /** The same advice, with a remark at the end of its title. */
-  Advice remarking(String remark) {
-    return new Advice(title + remark, instructions, risk, spelledOut, undo);
+  /**
+   * The same advice, with a further sentence in its title. The sentence has no full stop, and can
+   * be empty.
+   */
+  Advice remarking(String sentence) {
+    if (sentence.isEmpty()) {
+      return this;
+    }
+    ShortTitle own = shortTitle == null ? new ShortTitle(title, "") : shortTitle;
+    String caution = (own.caution + " " + sentence + ".").strip();
+    return new Advice(
+        title + ". " + sentence,
+        instructions,
+        risk,
+        spelledOut,
+        undo,
+        new ShortTitle(own.text, caution));
   }
 
   /** The same advice, with one more instruction. */
   Advice ending(String sentences) {
     List<Instruction> all = new ArrayList<>(instructions);
     all.add(new Instruction(sentences, List.of()));
-    return new Advice(title, all, risk, spelledOut, undo);
+    return new Advice(title, all, risk, spelledOut, undo, shortTitle);
   }
 }

@@ -15,6 +15,8 @@ final class AdviceBuilder {
   private final List<Advice.Instruction> undo = new ArrayList<>();
   private final Map<Operation.Type, Integer> spelledOut = new EnumMap<>(Operation.Type.class);
 
+  private Advice.ShortTitle shortTitle;
+
   AdviceBuilder(String title) {
     this.title = title;
   }
@@ -47,6 +49,28 @@ final class AdviceBuilder {
     for (Operation.Type type : types) {
       spelledOut.put(type, instructions.size() - 1);
     }
+    return this;
+  }
+
+  /** Says what to do if a check or a command fails. The text begins with that condition. */
+  AdviceBuilder ifFails(String text, Command... commands) {
+    say(text, commands);
+    instructions.add(instructions.remove(instructions.size() - 1).asContingency());
+    return this;
+  }
+
+  AdviceBuilder ifFails(boolean applies, String text, Command... commands) {
+    return applies ? ifFails(text, commands) : this;
+  }
+
+  /** The title for one line. The instructions must have whatever it leaves out. */
+  AdviceBuilder inShort(String text) {
+    return inShort(text, "");
+  }
+
+  /** The same, with sentences that every view prints below that line. */
+  AdviceBuilder inShort(String text, String caution) {
+    shortTitle = new Advice.ShortTitle(text, caution.strip());
     return this;
   }
 
@@ -90,7 +114,7 @@ final class AdviceBuilder {
   }
 
   Advice risk(String risk) {
-    return new Advice(title, instructions, risk, spelledOut, undo);
+    return new Advice(title, instructions, risk, spelledOut, undo, shortTitle);
   }
 
   Advice build() {

@@ -180,16 +180,13 @@ record ApplicationWords(Subject subject) {
     return new AdviceBuilder(
             "If consumers of " + subject.topics() + " were stuck, refill their stores")
         .say(
-            "A read_committed consumer that was stuck in "
+            "This concerns only read_committed consumers that were stuck in "
                 + subject.partitions()
-                + " for longer than delete.retention.ms has missed the tombstones that the other replicas compacted away meanwhile, and keeps those keys. Skip this step for a consumer that was never stuck for that long, or that stores nothing.")
+                + " for longer than delete.retention.ms. They have missed tombstones.")
         .say(
             subject.checks(Precondition.COMPARISON_CLEAN)
-                + " Then have the consumer read "
-                + subject.one("that partition", "those partitions")
-                + " from the start into an empty store. Keep the old store until its team has checked the new one.")
-        .risk(
-            "The consumer processes all records again. The new store lacks whatever the topic's retention has deleted.");
+                + " Then have them read from the start into an empty store. Keep the old store until the new one is checked.")
+        .risk("They process all records again, and miss those that retention has deleted.");
   }
 
   private Advice resentKeys() {

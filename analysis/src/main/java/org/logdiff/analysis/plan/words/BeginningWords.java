@@ -31,6 +31,7 @@ record BeginningWords(Subject subject) {
                 + " become the leader of "
                 + subject.partitions()
                 + ", because followers adopt a new leader's log start")
+        .inShort("Do not let " + brokers + " become the leader of " + subject.partitions())
         .say(
             "One election makes the loss final. Until the repair is done, restart no broker that has the records, and pause any tool that moves leaders. If all brokers are stopped, start one that has the records first.")
         .say(
@@ -88,6 +89,13 @@ record BeginningWords(Subject subject) {
                 + (offersPurge
                     ? ". If nobody wants them, you can finish the purge instead of the rebuild"
                     : " (logdiff export)"))
+        .inShort(
+            "Export the missing records of "
+                + subject.partitions()
+                + subject.one(" from " + holders, ""),
+            offersPurge
+                ? "If nobody wants them, you can finish the purge instead of the rebuild."
+                : "")
         .say(
             "Read them from " + holders + ".",
             subject.targets().stream().map(this::exportOf).toList())

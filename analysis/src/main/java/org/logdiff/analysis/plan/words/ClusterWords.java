@@ -71,11 +71,9 @@ record ClusterWords(Subject subject) {
               ? fetchCopies()
               : new AdviceBuilder("Back up all replicas" + ofPartitions())
                   .say(
-                      "On each broker, and on a stopped one before it starts, copy "
-                          + subject.one(
-                              "the directory",
-                              "the directories from each log dir that has any of them")
-                          + ". A whole copy that has the latest records counts, but a slim copy is not a backup.",
+                      "Back up "
+                          + subject.one("the directory", "the directories of all log dirs")
+                          + " on each broker, before a stopped one starts. A current whole copy counts, but not a slim one.",
                       BrokerFiles.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
                   .sayIf(
@@ -117,6 +115,9 @@ record ClusterWords(Subject subject) {
                       + subject.partitions()
                       + " again"
                       + subject.reservation())
+              .inShort(
+                  "Write the lost tombstones of " + subject.partitions() + " again",
+                  subject.caution("Write"))
               .sayIf(
                   subject.action().phase() == Phase.REBUILD,
                   new KeyWriteWords(subject).insteadOfRebuild())
@@ -134,6 +135,7 @@ record ClusterWords(Subject subject) {
                   "Have the producers' team decide each disputed key of "
                       + subject.partitions()
                       + ", and write or delete it")
+              .inShort("Have the producers' team decide and write each disputed key")
               .say(
                   "This needs no answer to which replica is correct. Run logdiff again with --disputed-keys FILE, which lists each key with what every replica has.")
               .say(
@@ -179,13 +181,13 @@ record ClusterWords(Subject subject) {
     return advice
         .say(
             subject.has(FETCH_FROM_CLUSTER)
-                ? "Wait until all replicas are in the ISR."
-                : "Take new copies when all replicas are in the ISR, and give their paths if those differ."
+                ? "When all replicas are in the ISR, compare again."
+                : "When all replicas are in the ISR, take new copies, and compare those."
                     + (addsUnseen ? " " + unseen.placeholder() : ""),
             accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
-        .sayIf(
+        .ifFails(
             subject.has(Provision.FINISH_BY_NEXT_PLAN),
-            "While compaction is paused, this comparison can still report the lost marker after you have written a new one. In that case, add --plan and follow that plan, which checks the new marker and resumes compaction.")
+            "If the comparison still reports the lost marker, as it can while compaction is paused, add --plan and follow that plan, which checks the new marker and resumes compaction.")
         .build();
   }
 
@@ -204,7 +206,7 @@ record ClusterWords(Subject subject) {
   private Advice fetchCopies() {
     return new AdviceBuilder("Back up all replicas" + ofPartitions())
         .say(
-            "Fetch whole copies from the running brokers. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
+            "Back up the running brokers' replicas. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
             fromCluster("logdiff collect --whole")
                 .andPartitions(subject.directories())
                 .and("--to " + BrokerFiles.newFolder("fetched")))
@@ -232,7 +234,7 @@ record ClusterWords(Subject subject) {
   }
 
   /** The report has no other place for them. */
-  static String listed(List<Finding> unlisted) {
+  private static String listed(List<Finding> unlisted) {
     int shown = 5;
     return unlisted.isEmpty()
         ? ""
@@ -257,6 +259,12 @@ record ClusterWords(Subject subject) {
                 + (isOfQuorum() ? "any node" : subject.broker())
                 + " yet"
                 + (unlisted.isEmpty() ? "" : ": " + alsoAtStake(unlisted)))
+        .inShort(
+            "Do not start "
+                + (mayRun ? "or restart " : "")
+                + (isOfQuorum() ? "any node" : subject.broker())
+                + " yet",
+            unlisted.isEmpty() ? "" : "The reason is that " + alsoAtStake(unlisted) + ".")
         .sayIf(
             subject.has(START_LETS_WRONG_REPLICA_LEAD),
             "Once it is back in the ISR, it can become the leader of "
@@ -328,6 +336,7 @@ record ClusterWords(Subject subject) {
                 + (subject.has(PRODUCE_AGAIN)
                     ? " (logdiff export), for the application to produce again"
                     : " (logdiff export), to see what Kafka's coordinators lose"))
+        .inShort("Export the records that are only on " + subject.broker() + " (logdiff export)")
         .say(
             "Read them from its log dir, or from the copy.",
             subject.targets().stream()
@@ -455,6 +464,9 @@ record ClusterWords(Subject subject) {
                         ? ", export the records that it lacks, and rebuild the replicas that differ"
                         : "")
                     + "; this loses data, so read --plan first")
+            .inShort(
+                "Choose which replica of " + subject.partitions() + " to keep",
+                "This loses data, so read the whole step in --plan first.")
             .sayIf(
                 isDiverged,
                 "No restart repairs "

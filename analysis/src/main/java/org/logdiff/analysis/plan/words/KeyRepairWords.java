@@ -22,6 +22,7 @@ record KeyRepairWords(Subject subject) {
 
   Advice save() {
     long keys = keys();
+    Command saving = savingCommand();
     // Other partitions may wait for the unseen replica, and the summary counts their keys too.
     boolean mayLeaveSomeOut =
         subject.targets().size() > 1
@@ -30,16 +31,13 @@ record KeyRepairWords(Subject subject) {
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
         .say(
-            "This writes each key on which the logs of "
-                + subject.partitions()
-                + " differ, with the record of each replica. It needs whole copies, and not slim ones.",
-            savingCommand())
+            "Save the keys that differ, from whole copies. If yours are older than the pause, give the backup's directories instead"
+                + (saving.text().contains("--also-decided") ? "." : ", and add --also-decided."),
+            saving)
         .say(
-            "The file must have a line for "
-                + (keys == 1 ? "that key" : "each of the " + keys + " keys")
-                + ", and logdiff must not call it incomplete.")
-        .say(
-            "If that command reads copies from before the pause of compaction, other keys may differ by now. In that case, give it the backup's directories instead, and add --also-decided.")
+            "Check that the file has a line for "
+                + (keys == 1 ? "the key" : "each of the " + keys + " keys")
+                + ", and that logdiff does not call it incomplete.")
         .build();
   }
 
@@ -50,7 +48,7 @@ record KeyRepairWords(Subject subject) {
                 + teams()
                 + (keys() == 1 ? " whether the key should exist" : " which keys should exist"))
         .say(
-            "This changes nothing. It writes a table of the keys that the files do not decide, with each replica's value and a proposal.",
+            "Write a table of the undecided keys, with each replica's value and a proposal.",
             keysCommand(false, false))
         .say(
             "Have "
@@ -61,10 +59,10 @@ record KeyRepairWords(Subject subject) {
         .say(
             "This checks their answer, and shows for each partition which replicas already have all keys as decided. For a list of keys, give TOPIC=FILE in place of decisions.csv.",
             keysCommand(false, true))
-        .say(
+        .ifFails(
             "If the answer contradicts the replicas that the next steps copy, go on with the script of --plan-script. It rebuilds from any replica that is right, and writes keys only if none is.")
-        .say(
-            "A key that should exist may have an outdated saved value: the other replicas compacted that value away because a later record had replaced it. The command lists such keys, and the application must send them again.")
+        .ifFails(
+            "If the command lists keys whose saved values are outdated, the application must send those keys again.")
         .build();
   }
 

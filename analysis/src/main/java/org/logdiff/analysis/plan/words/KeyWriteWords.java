@@ -60,13 +60,13 @@ record KeyWriteWords(Subject subject) {
     return writing(
         new AdviceBuilder("If consumers have stored " + title)
             .say(
-                "The replicas need no write. But consumers may have read a wrong replica of "
+                "Skip this step only if no reader keeps a copy of "
                     + subject.partitions()
-                    + ", and a rebuild does not correct what they have stored. That includes mirrors such as MirrorMaker 2, and other readers without a group, which the evidence does not show. Skip this step only if no reader keeps a copy of the data. "
+                    + ", because a rebuild does not correct that. Mirrors and other readers without a group count too. "
                     + readers())
             .say(
                 streams.isEmpty()
-                    ? "If a Kafka Streams application reads these records, have it restore its stores first, or its aggregates count each deletion twice."
+                    ? "Have any Kafka Streams application restore its stores first, or its aggregates count each deletion twice."
                     : "Wait until "
                         + ApplicationWords.streamsApplications(streams)
                         + (streams.size() == 1 ? " has" : " have")
@@ -94,12 +94,12 @@ record KeyWriteWords(Subject subject) {
                 Precondition.SAME_TOPIC_ID,
                 Precondition.ALL_REPLICAS_IN_ISR))
         .say(
-            "This produces a tombstone for each key that should not exist, and the right value for any other. It skips the keys that were written since, so producers can keep running, and verifies every replica. Without --execute, it only shows what it would write.",
+            "Produce each key's right value or tombstone. Producers can keep running, because keys that were written since are skipped. For a dry run, leave out --execute.",
             new KeyRepairWords(subject)
                 .keysCommand(
                     true, subject.action().preconditions().contains(Precondition.KEYS_DECIDED)))
         .risk(
-            "Consumers see these records as new events, which nobody can take back. A tombstone also deletes the key from their stores."
+            "Consumers get new events, which nobody can take back. A tombstone deletes the key from their stores."
                 + (subject.has(Provision.RESTS_ON_STATEMENT)
                     ? " If your statement is false, this can delete keys that should exist."
                     : ""));

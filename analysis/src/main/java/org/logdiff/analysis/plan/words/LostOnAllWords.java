@@ -21,6 +21,11 @@ record LostOnAllWords(Subject subject) {
                 : "Keep the transaction's producer from writing to "
                     + subject.partitions()
                     + " until the lost marker is written. Stop it only between two transactions, because an abort can hide its committed records in other topics")
+        .inShort(
+            "Hold the producer until the marker is written",
+            "It must not write to "
+                + subject.namedPartitions()
+                + ". Stop it only between two transactions, because an abort can hide its committed records in other topics.")
         .sayIf(subject.targets().size() > 1, subject.whereToFindProducers())
         .say(
             "The producer's next marker there would give the old records its own outcome, and that cannot be undone. Stop the application between two transactions, or do not start it yet. No rebuild helps, because no replica has the marker.")
@@ -44,6 +49,7 @@ record LostOnAllWords(Subject subject) {
                     : "check whether their consumers lack records of ")
                 + subject.partitions()
                 + (subject.isBrief() ? "" : "; no rebuild or marker helps"))
+        .inShort("Have the applications' teams check the records of " + subject.partitions())
         .sayIf(
             subject.findings().stream()
                 .anyMatch(each -> !KindTable.of(each).lack().isKnownMarker()),
@@ -88,6 +94,15 @@ record LostOnAllWords(Subject subject) {
                     + (subject.isBrief()
                         ? " before any other broker, so that no marker is skipped"
                         : " before any other broker, so that each open transaction's partition has a leader in time"))
+        .inShort(
+            order.isEmpty()
+                ? "Keep the transactional producers stopped"
+                : "Bring up the brokers in this order",
+            order.isEmpty()
+                ? "Wait until all brokers run and logdiff txns --open is clean, because no order of starts is sure to keep all markers."
+                : "Bring up "
+                    + String.join(", then ", order)
+                    + " before any other broker, so that no marker is skipped.")
         .say(
             order.isEmpty()
                 ? "A coordinator can return before a partition of its transaction has a leader. The shorter that time is, the less likely is a loss. If other steps say when a broker may start, follow them."

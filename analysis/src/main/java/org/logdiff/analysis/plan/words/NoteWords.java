@@ -23,9 +23,12 @@ record NoteWords(Subject subject) {
               "If the disk is lost for good, run logdiff without that log dir.");
       case RUN_START -> new ReferralWords(subject).advice();
       case ASK_WHETHER_RUNNING ->
-          note(
-              "If the brokers were running when they were copied, repeat this command with --brokers-were running",
-              "Were the brokers running? A checkpoint that is copied after a growing log is ahead of that log, just as after a power failure. If they were running, the new answer replaces this plan. If they were down, go on here.");
+          new AdviceBuilder(
+                  "If the brokers were running when they were copied, repeat this command with --brokers-were running")
+              .inShort("If the brokers were running, repeat this with --brokers-were running")
+              .say(
+                  "Were the brokers running? A checkpoint that is copied after a growing log is ahead of that log, just as after a power failure. If they were running, the new answer replaces this plan. If they were down, go on here.")
+              .build();
       case CHECK_BROKERS_ARE_DOWN ->
           note(
               "Check that Kafka is down on these brokers; if it runs, this plan ends, so stop nothing",
@@ -42,6 +45,9 @@ record NoteWords(Subject subject) {
                           ? "If the brokers are down, start none yet:"
                           : "Before any broker starts,")
                       + " run logdiff start on all log dirs and follow its plan; then compare again")
+              .inShort(
+                  "Start no broker yet, and run logdiff start on all log dirs",
+                  "If the brokers are down, follow its plan. Then compare again.")
               .say(
                   "It only simulates the starts, and plans how to keep the records that some replica still has.",
                   Command.of("logdiff start", Command.DIRS))
@@ -141,6 +147,7 @@ record NoteWords(Subject subject) {
           new AdviceBuilder(
                   "Check with logdiff txns whether the coordinator has ended the open transaction in "
                       + partitions)
+              .inShort("Check the open transaction in " + partitions + " with logdiff txns")
               .say(
                   "Abort nothing before: it may have been committed.",
                   subject.directories().stream()
@@ -167,7 +174,7 @@ record NoteWords(Subject subject) {
       case ASK_ABOUT_TRANSACTION ->
           note(
               "Check how applications were affected by the transactions in " + partitions,
-              "Consumers may have got part of a transaction, or records that were to be aborted. To see all of it, run logdiff txns on the log dirs of all brokers, with the producer's id after --producer.");
+              "Consumers may have got part of a transaction, or aborted records. logdiff txns --producer ID, on all log dirs, shows the whole transaction.");
       case CHECK_GROUP_OFFSETS ->
           subject.action().isPrecaution()
               ? new SaveWords(subject).groupOffsets()
@@ -201,6 +208,10 @@ record NoteWords(Subject subject) {
                       + broker
                       + " (logdiff export). Until then, do not rebuild or reassign "
                       + subject.one("that replica", "those replicas"))
+              .inShort(
+                  "Save the records of " + partitions + " from " + broker + " (logdiff export)",
+                  "Until then, do not rebuild or reassign "
+                      + subject.one("that replica.", "those replicas."))
               .say(
                   "Read them from its log dir, or from the copy, before retention deletes them. For only the records that another replica lacks, add --not-on and a copy of that replica.",
                   subject.targets().stream().map(NoteWords::exportOfReplica).toList())

@@ -36,17 +36,14 @@ record PauseWords(Subject subject) {
             subject.action().isPrecaution(),
             "After a wrong marker, the cleaner would remove committed records. If no broker runs yet, pause compaction before you write the marker.")
         .say(
-            "Note down what is set now."
+            "Note down the present settings."
                 + (subject.has(Provision.PAUSE_IF_COMPACTED)
                     ? " Leave out a topic that is not compacted, or that is paused already, here and when you resume compaction."
                     : ""),
             TOOLS.describeConfig(subject.topicNames()))
         .say(
-            "Set both compaction lags."
-                + (hasLags
-                    ? " The last digits of each new value hold the lag that the topic has now. A later comparison reads those digits, and prints the command that restores the lags."
-                    : "")
-                + " Raising delete.retention.ms is too late for tombstones that the cleaner has already marked for deletion.",
+            "Pause compaction."
+                + (hasLags ? " The last digits hold the present lags, for the undo." : ""),
             byLags(partitions(), TOOLS::pauseCompaction))
         .risk("The logs grow while compaction is paused.");
   }
@@ -76,7 +73,7 @@ record PauseWords(Subject subject) {
                     : "")
                 + subject.checks(
                     ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
-                + " Then undo the pause. Where you have noted down other values, set those.",
+                + " Then resume compaction, with the noted values if those differ.",
             byLags(partitions(), TOOLS::resumeCompaction))
         .sayIf(
             subject.has(END_EARLIER_PAUSE),

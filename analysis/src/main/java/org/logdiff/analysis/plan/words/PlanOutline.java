@@ -2,8 +2,9 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
@@ -12,7 +13,7 @@ import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 
-/** The steps of a plan for one screen. Those of a long plan get about one line each. */
+/** The numbers and titles of a plan's steps, which the screen, --plan and the page all show. */
 public final class PlanOutline {
   /** What a step's number and its full stop leave of 80 columns. */
   private static final int LINE_CHARACTERS = 74;
@@ -20,7 +21,7 @@ public final class PlanOutline {
   /** The first mention of a broker, such as the new leader, also names its directory. */
   private static final int DIRECTORY_CHARACTERS = 10;
 
-  private static final int MOST_STEPS_IN_FULL = 4;
+  private static final int MOST_STEPS_APART = 4;
 
   private static final List<ActionType> LAST_ACTIONS =
       List.of(
@@ -32,34 +33,27 @@ public final class PlanOutline {
 
   /**
    * @param title a sentence without its full stop
+   * @param caution sentences to print below the title, even without the instructions; can be empty
    * @param step the first of the steps that the title covers
    * @param number as in every other form of the plan; a range if the title covers several steps
    */
-  public record Line(String title, Plan.Step step, String number) {}
+  public record Line(String title, String caution, Plan.Step step, String number) {}
 
-  /** A line for each step, with its whole title. */
+  /** A line for each step. */
   public static List<Line> inFull(List<Plan.Step> steps) {
-    return lines(steps, PlanWords::title);
-  }
-
-  private static List<Line> lines(List<Plan.Step> steps, Function<Plan.Step, String> titles) {
     return IntStream.range(0, steps.size())
-        .mapToObj(i -> new Line(titles.apply(steps.get(i)), steps.get(i), Integer.toString(i + 1)))
+        .mapToObj(i -> line(steps.get(i), Integer.toString(i + 1)))
         .toList();
   }
 
   /**
+   * The same for one screen, where a long plan has one line for the rebuilds of several brokers.
+   *
    * @param steps all of a plan, or its first ones
    */
   public static List<Line> of(List<Plan.Step> steps) {
-    if (steps.size() <= MOST_STEPS_IN_FULL
-        && steps.stream()
-            .noneMatch(
-                step ->
-                    is(step, ClusterAction.WRITE_KEYS)
-                        || is(step, ClusterAction.WRITE_FOR_CONSUMERS))) {
-      return lines(
-          steps, step -> step.precautions().isEmpty() ? PlanWords.title(step) : title(step));
+    if (steps.size() <= MOST_STEPS_APART) {
+      return inFull(steps);
     }
     List<Line> lines = new ArrayList<>();
     for (int i = 0; i < steps.size(); ) {
@@ -71,9 +65,18 @@ public final class PlanOutline {
                 rebuilds.get(0).precautions(),
                 rebuilds.stream().flatMap(step -> step.actions().stream()).toList(),
                 List.of());
-        lines.add(new Line(title(joined), joined, (i + 1) + "-" + (i + rebuilds.size())));
+        List<Broker> brokers = joined.actions().stream().map(Action::broker).distinct().toList();
+        String title =
+            new RebuildTitle(new Subject(joined.actions().get(0), joined.actions(), true))
+                .inShort(Subject.together(brokers));
+        lines.add(
+            new Line(
+                SaveWords.lead(joined, true) + title + ", one broker at a time",
+                "",
+                joined,
+                (i + 1) + "-" + (i + rebuilds.size())));
       } else {
-        lines.add(new Line(title(steps.get(i)), steps.get(i), Integer.toString(i + 1)));
+        lines.add(line(steps.get(i), Integer.toString(i + 1)));
       }
       i += Math.max(1, rebuilds.size());
     }
@@ -94,7 +97,8 @@ public final class PlanOutline {
             + later.get(later.size() - 1).number().replaceFirst(".*-", "");
     int from = lines.indexOf(first);
     List<Line> folded = new ArrayList<>(lines.subList(0, from));
-    folded.add(new Line("Finish the repair by the steps that --plan lists", first.step(), numbers));
+    folded.add(
+        new Line("Finish the repair by the steps that --plan lists", "", first.step(), numbers));
     folded.addAll(lines.subList(from + later.size(), lines.size()));
     return folded;
   }
@@ -120,30 +124,40 @@ public final class PlanOutline {
     return step.actions().stream().allMatch(action -> action.type() == type);
   }
 
-  private static String title(Plan.Step step) {
+  /** With the first title that fits, or else with the last. */
+  private static Line line(Plan.Step step, String number) {
     String lead = SaveWords.lead(step, true);
-    return lead + ownTitle(step, LINE_CHARACTERS - lead.length());
-  }
-
-  private static String ownTitle(Plan.Step step, int roomCharacters) {
-    Subject subject = new Subject(step.actions().get(0), step.actions(), true);
-    if (isPlainRebuild(step)) {
-      List<Broker> brokers = step.actions().stream().map(Action::broker).distinct().toList();
-      return new RebuildTitle(subject).on(Subject.together(brokers))
-          + (brokers.size() > 1 ? ", one broker at a time" : "");
-    }
-
+    int room = LINE_CHARACTERS - lead.length() - (number.length() - 1);
     String whole = PlanWords.ownTitle(step);
     if (whole.length() + (step.phase() == Phase.MOVE_LEADERSHIP ? DIRECTORY_CHARACTERS : 0)
-        <= roomCharacters) {
-      return whole;
+        <= room) {
+      return new Line(lead + whole, "", step, number);
     }
-    if (step.actions().stream().map(Action::type).toList().equals(LAST_ACTIONS)) {
-      return clause(subject.action()) + ", then undo the pause and the leader move";
+    Advice.ShortTitle title = shortTitle(step, room);
+    return new Line(lead + title.text(), title.caution(), step, number);
+  }
+
+  private static Advice.ShortTitle shortTitle(Plan.Step step, int roomCharacters) {
+    Action first = step.actions().get(0);
+    if (!is(step, first.type())) {
+      String joined = PlanWords.joinedTitles(step, PlanOutline::clause);
+      boolean isLast = step.actions().stream().map(Action::type).toList().equals(LAST_ACTIONS);
+      return new Advice.ShortTitle(
+          isLast ? clause(first) + ", then undo the pause and the leader move" : joined, "");
     }
-    return is(step, subject.action().type())
-        ? PlanWords.of(subject).title()
-        : PlanWords.joinedTitles(step, PlanOutline::clause);
+    Advice named = PlanWords.of(new Subject(first, step.actions()));
+    Advice counted = PlanWords.of(new Subject(first, step.actions(), true));
+    List<Advice.ShortTitle> titles =
+        Stream.of(
+                new Advice.ShortTitle(counted.title(), ""),
+                named.shortTitle(),
+                counted.shortTitle())
+            .filter(Objects::nonNull)
+            .toList();
+    return titles.stream()
+        .filter(each -> each.text().length() <= roomCharacters)
+        .findFirst()
+        .orElse(titles.get(titles.size() - 1));
   }
 
   private static String clause(Action action) {

@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.plan.NeededStarts;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Plan;
@@ -28,14 +30,13 @@ public final class PlanWords {
       new TreeMap<>(
           Map.of(
               "BOOTSTRAP_SERVER", "HOST:PORT of a broker",
-              "COMMAND_CONFIG", "the client's properties file, if the cluster needs one",
-              "BROKER_LOG_DIR", "the broker's own log dir that holds the partition, not a copy",
-              "BROKER_LOG_DIRS",
-                  "only if the broker has several log dirs: all of them, joined by commas",
+              "COMMAND_CONFIG", "the client's properties file, if any",
+              "BROKER_LOG_DIR", "the partition's log dir on the broker, not a copy",
+              "BROKER_LOG_DIRS", "if the broker has several log dirs, all, joined by commas",
               "BROKER_USER", "the user that the broker runs as",
               "SERVER_PROPERTIES", "the path of the node's properties file",
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
-              "BACKUP_DIR", "the absolute path of a directory outside all log dirs"));
+              "BACKUP_DIR", "an absolute path outside all log dirs"));
 
   /**
    * The titles of these steps ask for a stop, and stand on the first screen without the
@@ -93,11 +94,17 @@ public final class PlanWords {
       return advice;
     }
     StopWords stop = new StopWords(action.stop().get());
-    Advice warned =
-        action.operations().isEmpty()
-            ? advice.ending(stop.restartWarning())
-            : advice.beginning(
-                advice.spelledOut().getOrDefault(Operation.Type.STOP, 0), stop.warning());
+    int place = advice.spelledOut().getOrDefault(Operation.Type.STOP, 0);
+    Advice warned;
+    if (action.operations().isEmpty()) {
+      warned = advice.ending(stop.restartWarning());
+    } else if (stop.isHarmless() && subject.isOfStoppedBroker()) {
+      warned =
+          advice.inserting(
+              place, new Advice.Instruction(stop.warning(), List.of()).asContingency());
+    } else {
+      warned = advice.beginning(place, stop.warning());
+    }
     return STOP_IN_TITLE.contains(action.type()) ? warned.remarking(stop.remark()) : warned;
   }
 
@@ -155,6 +162,17 @@ public final class PlanWords {
         .filter(action -> action.type() == ClusterAction.RESUME_COMPACTION)
         .findFirst()
         .flatMap(action -> new PauseWords(new Subject(action)).pauseInForce());
+  }
+
+  /** One sentence for the brokers that may be down, although the plan takes them for running. */
+  public static Optional<String> beforeAnyStart(Plan plan) {
+    List<Broker> brokers = new NeededStarts(plan).leftToOperator();
+    return brokers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "If "
+                + Words.or(Subject.names(brokers))
+                + " is down, run logdiff start before you start it.");
   }
 
   /** A title as the middle of a sentence. Every title begins with an ordinary word. */

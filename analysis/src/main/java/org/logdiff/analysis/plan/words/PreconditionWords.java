@@ -26,11 +26,10 @@ final class PreconditionWords {
     String broker = subject.broker();
     return switch (precondition) {
       case SAME_TOPIC_ID ->
-          "this is the cluster of the evidence"
-              + (subject.topicNames().size() == 1
-                      && subject.targets().get(0).assessment().topicId() != null
-                  ? ", where the TopicId is " + subject.targets().get(0).assessment().topicId()
-                  : ", and that no topic was created again since");
+          subject.topicNames().size() == 1
+                  && subject.targets().get(0).assessment().topicId() != null
+              ? "the TopicId is " + subject.targets().get(0).assessment().topicId()
+              : "this is the cluster of the evidence, and that no topic was created again since";
       case REPLICAS_AS_LISTED ->
           "the replicas are "
               + (subject.targets().stream().anyMatch(PreconditionWords::isPartlyKnown)
@@ -72,7 +71,7 @@ final class PreconditionWords {
           "the teams that use "
               + subject.topics()
               + " no longer need the records that go, and that all consumers have read them";
-      case DISPUTED_VALUES_SAVED -> "the file of the disputed values is complete";
+      case DISPUTED_VALUES_SAVED -> "the file of the saved keys is complete";
       case ASKED_KEYS_DELETED -> "none of the named groups and transactional ids is in use";
       case KEYS_DECIDED -> "every saved key is decided";
       case SOURCE_HAS_DECIDED_KEYS -> "the leader has every saved key as it was decided";

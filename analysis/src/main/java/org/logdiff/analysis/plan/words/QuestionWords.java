@@ -84,11 +84,14 @@ public final class QuestionWords {
     AdviceBuilder advice =
         ask(
             new AdviceBuilder(
-                "Find out what happened "
-                    + PastFact.period(inquiry)
-                    + "; the repair of "
-                    + subject.partitions()
-                    + " depends on it"));
+                    "Find out what happened "
+                        + PastFact.period(inquiry)
+                        + "; the repair of "
+                        + subject.partitions()
+                        + " depends on it")
+                .inShort(
+                    "Find out what happened " + PastFact.period(inquiry),
+                    "The repair of " + subject.partitions() + " depends on it."));
     questions.stream()
         .flatMap(question -> question.howToFindOut().stream())
         .distinct()

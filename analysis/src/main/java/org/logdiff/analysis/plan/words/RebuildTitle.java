@@ -11,26 +11,54 @@ import org.logdiff.analysis.plan.Target;
 record RebuildTitle(Subject subject) {
 
   String on(String brokers) {
-    String rebuild = "rebuild " + subject.partitions() + " on " + brokers;
+    int some = someUnproven();
+    return of(subject.partitions(), brokers)
+        + (some == 0
+            ? ""
+            : " (%d %s only if proven wrong)".formatted(some, some == 1 ? "replica" : "replicas"));
+  }
+
+  /** Without the way in which the rebuild is done. */
+  String inShort(String brokers) {
+    long count = subject.targets().stream().map(Target::partition).distinct().count();
+    return of(
+        someUnproven() == 0
+            ? subject.partitions()
+            : "up to " + count + (count == 1 ? " partition" : " partitions"),
+        brokers);
+  }
+
+  /** For the instructions; empty unless the answer may spare some of the replicas. */
+  String condition() {
+    return someUnproven() == 0
+        ? ""
+        : "Rebuild "
+            + subject.partitions(Provision.RESTS_ON_OWNERS_ANSWER)
+            + " only if the answer proves "
+            + subject.broker()
+            + " wrong there.";
+  }
+
+  private String of(String partitions, String brokers) {
+    String rebuild = "rebuild " + partitions + " on " + brokers;
     List<Target> all = subject.targets();
-    List<Target> unproven = subject.targets(Provision.RESTS_ON_OWNERS_ANSWER);
-    String condition = "the answer proves " + (unproven.size() == 1 ? "it" : "them") + " wrong";
-    if (unproven.size() == all.size()) {
-      return "If " + condition + ", " + rebuild;
+    int unproven = subject.targets(Provision.RESTS_ON_OWNERS_ANSWER).size();
+    if (unproven == all.size()) {
+      return "If the answer proves " + subject.one("it", "them") + " wrong, " + rebuild;
     }
-    if (!unproven.isEmpty()) {
-      return "After the answer, "
-          + rebuild
-          + " (%d %s only if proven wrong)"
-              .formatted(unproven.size(), unproven.size() == 1 ? "replica" : "replicas");
-    }
-    if (anyRequires(all, Precondition.KEYS_DECIDED)) {
+    if (unproven > 0 || anyRequires(all, Precondition.KEYS_DECIDED)) {
       return "After the answer, " + rebuild;
     }
     // Where only this replica was examined, it may be the best one.
     return anyRequires(all, Precondition.SOURCE_COMPARED)
         ? "If another replica is correct, " + rebuild
-        : "Rebuild " + subject.partitions() + " on " + brokers;
+        : "Rebuild " + partitions + " on " + brokers;
+  }
+
+  /** How many replicas wait for the answer to prove them wrong; 0 if all of them do. */
+  private int someUnproven() {
+    int unproven = subject.targets(Provision.RESTS_ON_OWNERS_ANSWER).size();
+    return unproven == subject.targets().size() ? 0 : unproven;
   }
 
   private static boolean anyRequires(List<Target> targets, Precondition precondition) {

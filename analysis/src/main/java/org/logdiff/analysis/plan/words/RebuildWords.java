@@ -52,6 +52,8 @@ import org.logdiff.format.TopicPartition;
 record RebuildWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String BATCH = "batch-";
+  private static final String OTHER_FAULT_OF_START =
+      "If logdiff start reports a fault that this plan does not repair, follow its plan first.";
 
   Advice moveLeadership() {
     List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().wrong()));
@@ -78,13 +80,19 @@ record RebuildWords(Subject subject) {
                 : hasSameWrong
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
                     : " away from the wrong replicas" + (isKnown ? "" : ", if it is there"));
+    String shortTitle =
+        !subject.action().phase().isUrgent()
+            ? "If the answer proves the leader wrong, move the leadership"
+            : started.isEmpty()
+                ? "Move the leadership of " + subject.partitions()
+                : "Start " + Subject.together(started) + ", and move the leadership";
     List<Target> elected = subject.targets(Provision.ELECTED_BY_START);
     List<Target> moved =
         subject.targets().stream().filter(each -> !elected.contains(each)).toList();
     if (moved.isEmpty()) {
+      shortTitle = "Start " + Subject.together(started);
       title =
-          "Start "
-              + Subject.together(started)
+          shortTitle
               + (subject.has(Provision.START_MAY_ELECT_UNSEEN)
                   ? ", and let " + Words.or(Subject.names(next)) + " lead "
                   : subject.has(FOLLOWS_LIKELIEST_CAUSE)
@@ -97,6 +105,10 @@ record RebuildWords(Subject subject) {
     if (started.isEmpty()
         && subject.targets(Provision.ONLY_DEMOTES_SHORT_REPLICAS).size()
             == subject.targets().size()) {
+      shortTitle =
+          "Put "
+              + (hasSameWrong ? Words.and(wrong) : "the short replicas")
+              + " last in the assignment";
       title =
           "Put "
               + (hasSameWrong ? Words.and(wrong) : "the short replicas")
@@ -108,6 +120,7 @@ record RebuildWords(Subject subject) {
     }
     AdviceBuilder advice =
         new AdviceBuilder(title)
+            .inShort(shortTitle)
             .say(present())
             .sayIf(
                 subject.targets().stream()
@@ -116,17 +129,22 @@ record RebuildWords(Subject subject) {
                 "If the brokers set replica.selector.class, this step does not protect consumers with client.rack, which fetch from a follower in their rack. Unset their client.rack until the repair is done.")
             .sayIf(
                 !started.isEmpty(),
-                "Start "
+                "Check "
                     + Subject.together(started)
-                    + ", after any separate controllers or ZooKeeper. Before a broker starts, copy its replicas unless you have a whole copy, and check it with logdiff start. If that reports a fault that this plan does not repair, follow its plan first. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+                    + " with logdiff start, and copy the replicas unless you have whole copies. Then start "
+                    + (started.size() == 1 ? "that broker" : "those brokers")
+                    + ", after any separate controllers or ZooKeeper."
+                    + (left.isEmpty() ? "" : " Leave " + Subject.together(left) + " stopped."))
             .asking(START_WHEN_SAFE)
             .sayIf(
+                started.isEmpty() && !left.isEmpty(),
+                "Leave " + Subject.together(left) + " stopped.")
+            .ifFails(!started.isEmpty(), OTHER_FAULT_OF_START)
+            .ifFails(
                 !left.isEmpty(),
-                "Leave "
-                    + Subject.together(left)
-                    + " stopped until the repair below. If the controllers then have no majority, start "
-                    + (left.size() == 1 ? left.get(0).name() : "one of these")
-                    + " last, unless a step above says not to start it. It is then rebuilt by reassignment.")
+                "If the controllers have no majority, start "
+                    + (left.size() == 1 ? left.get(0).name() : Words.or(Subject.names(left)))
+                    + " last, unless a step forbids that, and rebuild it by reassignment.")
             .sayIf(
                 subject.has(Provision.WRONG_REPLICA_LEADS_FIRST),
                 "Only a wrong replica of "
@@ -144,10 +162,18 @@ record RebuildWords(Subject subject) {
                     + ". If such a replica is elected, compare again with its log dir before you rebuild.")
             .sayIf(
                 !elected.isEmpty(),
-                "The start elects the leader of "
+                "Check that "
+                    + (hasSameWrong && wrong.size() == 1
+                        ? wrong.get(0) + " does not lead "
+                        : "no wrong replica leads ")
                     + subject.partitions(Provision.ELECTED_BY_START)
-                    + ". If a wrong replica leads, because its broker was started after all, compare again for a new plan. This shows the leader.",
-                describe());
+                    + ".",
+                describe())
+            .ifFails(
+                !started.isEmpty() || !elected.isEmpty(),
+                "If "
+                    + (elected.isEmpty() ? "" : "a wrong replica leads, or ")
+                    + "a correct replica has fetched from a wrong leader, compare again before you rebuild.");
     if (moved.isEmpty()) {
       return advice.build();
     }
@@ -165,15 +191,15 @@ record RebuildWords(Subject subject) {
     return advice
         .say(
             subject.checks(
-                    Precondition.KEYS_DECIDED,
-                    ASKED_KEYS_DELETED,
-                    REPLICAS_AS_LISTED,
-                    NEW_LEADER_IN_ISR,
-                    ALL_REPLICAS_IN_ISR)
-                + " If the replicas are others, correct the lists in all steps.",
+                Precondition.KEYS_DECIDED,
+                ASKED_KEYS_DELETED,
+                REPLICAS_AS_LISTED,
+                NEW_LEADER_IN_ISR,
+                ALL_REPLICAS_IN_ISR),
             describe())
+        .ifFails("If the replicas are others, correct the lists in all steps.")
         .say(
-            "Make that broker the preferred leader, and elect it. No data is copied. Do it before any other replica catches up, which would copy the leader's faults."
+            "Elect the new leader before any other replica catches up and copies the faults. This copies no data. Keep the earlier assignment that the tool prints."
                 + byHand("it first"),
             reassign(
                 movable.isEmpty() ? moved : movable,
@@ -189,8 +215,8 @@ record RebuildWords(Subject subject) {
                     ? ""
                     : " These commands are for those partitions, once their brokers run."),
             apart.toArray(Command[]::new))
-        .say(
-            "Keep the earlier assignment that kafka-reassign-partitions.sh prints. If the repair takes a second plan, that plan may not know it: then execute the earlier assignment yourself at the end, and elect the preferred leaders.")
+        .ifFails(
+            "If the repair takes a second plan, execute the earlier assignment yourself at the end, and elect the preferred leaders.")
         .risk(
             !subject.has(FOLLOWS_LIKELIEST_CAUSE)
                 ? null
@@ -241,9 +267,10 @@ record RebuildWords(Subject subject) {
     String file = "original.json";
     String unknown = subject.partitions(CORRECT_REPLICA_ORDER);
     return new AdviceBuilder("Restore the preferred " + subject.one("leader", "leaders"))
+        .say(subject.checks(COMPARISON_CLEAN))
         .say(
-            subject.checks(COMPARISON_CLEAN)
-                + " Then put the replicas back in their earlier order."
+            "Restore the order of the replicas, and elect the preferred "
+                + subject.one("leader.", "leaders.")
                 + (unknown.isEmpty()
                     ? ""
                     : " The first reassignment has printed that of "
@@ -303,22 +330,9 @@ record RebuildWords(Subject subject) {
     }
     List<TopicPartition> partitions =
         subject.targets().stream().flatMap(Subject::topicPartition).toList();
-    return advice
-        .say(new KeyRepairWords(subject).expiry())
-        .say(
-            subject.checks(
-                Precondition.KEYS_DECIDED,
-                Precondition.SOURCE_HAS_DECIDED_KEYS,
-                ASKED_KEYS_DELETED,
-                DISPUTED_VALUES_SAVED,
-                COPIES_SAVED,
-                SAME_TOPIC_ID,
-                REPLICAS_AS_LISTED,
-                SOURCE_COMPARED,
-                SOURCE_LEADS,
-                MIN_ISR_HOLDS,
-                BROKER_RUNS),
-            describe())
+    return beforeRebuild(advice)
+        .say(subject.checks(SAME_TOPIC_ID, REPLICAS_AS_LISTED, BROKER_RUNS), describe())
+        .say(subject.checks(SOURCE_LEADS, MIN_ISR_HOLDS))
         .say(
             "Take " + subject.broker() + " out of the replicas." + byHand("all but its id"),
             takeOut)
@@ -334,15 +348,28 @@ record RebuildWords(Subject subject) {
                         : TOOLS.listDirectories(node, partitions)))
         .asking(WAIT_UNTIL_DIRECTORY_DROPPED)
         .say("Add it again." + bytes() + byHand("its id last"), addAgain)
-        .say(
-            "If another broker has failed meanwhile, the tool answers \"Unknown broker id\", and writes may fail. While a correct replica leads, give the tool the lists without the failed broker, and add that broker again when it runs.")
+        .ifFails(
+            "If the tool answers \"Unknown broker id\", another broker has failed, and writes may fail. While a correct replica leads, give the lists without that broker, and add it again when it runs.")
         .say("Wait until it is back in the ISR.", describe())
         .asking(WAIT_UNTIL_IN_ISR)
-        .say(
-            "To limit the rate of copying, run the script of --plan-script with --throttle BYTES_PER_SECOND. It removes the throttle afterwards.")
+        .ifFails(
+            "If the copying must be throttled, use the script of --plan-script with --throttle BYTES_PER_SECOND.")
         .risk(
-            "Until the broker has caught up, there is one replica fewer. With three replicas and min.insync.replicas=2, these partitions tolerate no further failure. The broker deletes its old log, and copies all that the leader has, faults too."
+            "With three replicas and min.insync.replicas=2, no further broker may fail meanwhile. The broker deletes its old log, and copies the leader's faults too."
                 + ifStatementIsFalse());
+  }
+
+  /** The checks of the earlier steps' results, for both ways to rebuild. */
+  private AdviceBuilder beforeRebuild(AdviceBuilder advice) {
+    return advice
+        .say(new RebuildTitle(subject).condition())
+        .say(new KeyRepairWords(subject).expiry())
+        .say(
+            subject.checks(
+                Precondition.KEYS_DECIDED,
+                Precondition.SOURCE_HAS_DECIDED_KEYS,
+                ASKED_KEYS_DELETED))
+        .say(subject.checks(DISPUTED_VALUES_SAVED, COPIES_SAVED, SOURCE_COMPARED));
   }
 
   /** The title of a rebuild by reassignment, and what to do first about brokers that are away. */
@@ -354,21 +381,31 @@ record RebuildWords(Subject subject) {
             .flatMap(each -> Stream.concat(each.started().stream(), each.leftStopped().stream()))
             .distinct()
             .toList();
+    String areStarted =
+        Subject.together(absent) + (absent.size() == 1 ? " is" : " are") + " started";
     String first =
         absent.isEmpty()
             ? ""
-            : (started.isEmpty() && held.isEmpty() ? "; some wait until " : ", once ")
-                + Subject.together(absent)
-                + (absent.size() == 1 ? " is" : " are")
-                + " started";
+            : (started.isEmpty() && held.isEmpty() ? "; some wait until " : ", once ") + areStarted;
+
     AdviceBuilder advice =
         new AdviceBuilder(
-            title()
-                + ": reassign "
-                + subject.one("it", "them")
-                + " away from that broker, and back"
-                + first
-                + subject.reservation());
+                title()
+                    + ": reassign "
+                    + subject.one("it", "them")
+                    + " away from that broker, and back"
+                    + first
+                    + subject.reservation())
+            .inShort(
+                new RebuildTitle(subject).inShort(subject.broker()),
+                subject.caution("Rebuild")
+                    + (absent.isEmpty()
+                        ? ""
+                        : (started.isEmpty() && held.isEmpty()
+                                ? " Some wait until "
+                                : " This waits until ")
+                            + areStarted
+                            + "."));
     String reason = "kafka-reassign-partitions.sh refuses a replica list with a stopped broker. ";
     if (!started.isEmpty()) {
       advice
@@ -389,61 +426,65 @@ record RebuildWords(Subject subject) {
 
   Advice onDisk() {
     String broker = subject.broker();
-    return new AdviceBuilder(
-            title()
-                + (subject.targets().size() == 1 && subject.has(Provision.BROKER_STILL_STOPPED)
-                    ? ": move directory " + subject.partitions() + " away, then start " + broker
-                    : subject.isBrief()
-                        ? ": stop it, move the "
-                            + subject.one("directory", "directories")
-                            + " away, then start it"
-                        : ": while it is stopped, move "
-                            + subject.one(
-                                "that partition's directory", "those partitions' directories")
-                            + " out of the log dir, then start it")
-                + subject.reservation())
-        .say(new KeyRepairWords(subject).expiry())
+    String directories = subject.one("the directory", "the directories");
+
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                title()
+                    + (subject.targets().size() == 1 && subject.has(Provision.BROKER_STILL_STOPPED)
+                        ? ": move directory " + subject.partitions() + " away, then start " + broker
+                        : ": while it is stopped, move " + directories + " away")
+                    + subject.reservation())
+            .inShort(
+                new RebuildTitle(subject).inShort(subject.broker()),
+                "Move "
+                    + directories
+                    + " away while "
+                    + broker
+                    + " is stopped. "
+                    + subject.caution("Rebuild"));
+    return beforeRebuild(advice)
+        .say(subject.checks(SAME_TOPIC_ID, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
-            subject.checks(
-                Precondition.KEYS_DECIDED,
-                Precondition.SOURCE_HAS_DECIDED_KEYS,
-                ASKED_KEYS_DELETED,
-                DISPUTED_VALUES_SAVED,
-                SAME_TOPIC_ID,
-                SOURCE_COMPARED,
-                SOURCE_LEADS,
-                MIN_ISR_HOLDS),
-            describe())
-        .say(
-            "Stop "
-                + broker
-                + " if it runs. "
-                + subject.checks(BROKER_STOPPED)
-                + " The leader must still be the same.")
+            subject.isOfStoppedBroker()
+                ? subject.checks(BROKER_STOPPED)
+                : "Stop "
+                    + broker
+                    + " if it runs. "
+                    + subject.checks(BROKER_STOPPED)
+                    + " The leader must still be the same.")
         .asking(STOP)
+        .ifFails(
+            subject.isOfStoppedBroker(),
+            "If you had to stop " + broker + ", check the leader again.")
         .say(
-            "Simulate its start, since it starts with all its partitions. If that reports anything about others than "
+            "On its host, simulate its start, and check that it finds nothing outside "
                 + subject.partitions()
-                + ", follow its plan for them first. The command compares only the compacted partitions with the running brokers. To compare all partitions, give copies of the other brokers after --beside instead.",
+                + ". To compare uncompacted partitions too, give the other brokers' copies after --beside instead.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
+        .ifFails(OTHER_FAULT_OF_START)
         .say(
-            "On its host, move "
+            "Move "
                 + subject.one(
-                    "the directory away.",
-                    "the directories away, from each log dir that has any of them."),
+                    "the directory away, and keep it.",
+                    "the directories away from each log dir, and keep them."),
             BrokerFiles.moveAway(subject.directories()))
         .say(
             subject.checks(NOT_IN_ISR_OR_ELR)
-                + " If it has not, move the "
-                + subject.one("directory", "directories")
-                + " back: it could be elected with an empty log, and the others would truncate theirs. Then start it as it is, and rebuild it by reassignment.",
+                + " Otherwise its empty log could truncate the others.",
             describe())
         .asking(WAIT_UNTIL_OUT_OF_ISR_AND_ELR)
+        .ifFails(
+            "If "
+                + broker
+                + " stays in the ISR or the ELR, move "
+                + directories
+                + " back. Then start it as it is, and rebuild by reassignment.")
         .say("Start " + broker + ", and wait until it is back in the ISR." + bytes())
         .asking(START, WAIT_UNTIL_IN_ISR)
         .risk(
-            "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away."
+            "There is one replica fewer meanwhile. The leader's faults are copied too."
                 + ifStatementIsFalse());
   }
 
@@ -513,6 +554,9 @@ record RebuildWords(Subject subject) {
                 + (subject.action().has(Provision.RESTS_ON_STATEMENT)
                     ? "your statement is false"
                     : "your statement of delete.retention.ms is false"))
+        .inShort(
+            "Export the values of " + subject.partitions() + " on " + subject.broker(),
+            "That is the way back if your statement is false.")
         .say(
             "Read them from its log dir, or from the backup. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
             exportsOfValues((node == null ? "" : ".broker-" + node) + ".values.jsonl"))
@@ -525,9 +569,7 @@ record RebuildWords(Subject subject) {
 
   private String bytes() {
     OptionalLong bytes = subject.action().bytesToCopy();
-    return bytes.orElse(0) == 0
-        ? ""
-        : " The broker copies about " + Figures.bytes(bytes.getAsLong()) + ".";
+    return bytes.orElse(0) == 0 ? "" : " It copies about " + Figures.bytes(bytes.getAsLong()) + ".";
   }
 
   String title() {

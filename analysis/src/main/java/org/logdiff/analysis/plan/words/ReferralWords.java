@@ -14,16 +14,6 @@ record ReferralWords(Subject subject) {
           .say(ABOUT_START)
           .build();
     }
-    if (areAll(Fact.FOUND_FOR_PLAN)) {
-      return new AdviceBuilder(
-              "If "
-                  + broker
-                  + " is down, run logdiff start first: a start would fail or lose records")
-          .say(
-              "The files fit both a running and a crashed broker. If the broker runs, leave it running and go on. Otherwise follow the plan of logdiff start, with the other nodes' log dirs after --beside.")
-          .say(ClusterWords.listed(subject.findings()))
-          .build();
-    }
     return new AdviceBuilder(
             "For the other partitions, run logdiff check without -p and -t before the next start of "
                 + broker)

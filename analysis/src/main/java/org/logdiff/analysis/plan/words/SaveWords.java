@@ -192,9 +192,9 @@ public record SaveWords(Subject subject) {
                             ? " on " + hosts + " before any broker starts"
                             : " before " + hosts + " starts"))
             .say(
-                "A follower truncates the batches that its leader lacks. This copies only the last batches of each partition. Run it on "
+                "On "
                     + hosts
-                    + " before the start, unless you keep a whole copy that was made after that broker had stopped.",
+                    + ", before it starts, save the last batches, which it may truncate. A whole copy from after its stop counts too.",
                 export(Command.of("logdiff export", BrokerFiles.LOG_DIRS), "tails"));
     return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(

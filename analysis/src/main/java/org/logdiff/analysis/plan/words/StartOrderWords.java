@@ -31,6 +31,13 @@ record StartOrderWords(Subject subject) {
                     : " and unclean leader election is disabled, ")
                 + "start "
                 + inWords(order))
+        .inShort(
+            "If the cluster is still down, start it in this order",
+            "Start "
+                + inWords(order)
+                + (isUnclean
+                    ? ", if all partitions were compared."
+                    : ", if unclean leader election is disabled."))
         .say(
             "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks. A broker whose shutdown was unclean leaves the ELR instead."
                 + (isIsrKnown ? "" : " The files do not show which brokers these are."))

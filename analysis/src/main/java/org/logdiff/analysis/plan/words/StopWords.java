@@ -20,7 +20,7 @@ record StopWords(Stop stop) {
 
   /** The evidence is older than the stop, and may have only some of a broker's partitions. */
   private static final String LIVE_CHECK =
-      "run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Each listed partition with that broker in its ISR will refuse acks=all or be offline, so go on only if that is acceptable. If a partition will be offline, first pause its transactional producers between two transactions, because Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
+      "run kafka-topics.sh --describe --at-min-isr-partitions, and the same with --under-min-isr-partitions. Listed partitions with that broker in their ISR will refuse acks=all or be offline, so go on only if that is acceptable. Before one goes offline, pause its transactional producers between two transactions, or Kafka 4.3 and 4.4 skip its markers (KAFKA-20734).";
 
   /** Whole sentences that come before the stop. */
   String warning() {
@@ -33,6 +33,11 @@ record StopWords(Stop stop) {
   /** The same after an instruction that may end in a restart. */
   String restartWarning() {
     return quorum() + harm() + "Before the restart, " + LIVE_CHECK;
+  }
+
+  /** Whether the last known state shows no harm of the stop. */
+  boolean isHarmless() {
+    return !stop.losesQuorum() && stop.harmed().isEmpty();
   }
 
   private String quorum() {
@@ -66,16 +71,16 @@ record StopWords(Stop stop) {
    */
   String remark() {
     if (stop.losesQuorum()) {
-      return "; the KRaft controllers lose their majority during the stop";
+      return "The KRaft controllers lose their majority during the stop";
     }
     List<ClusterIsrs.Isr> all = stop.harmed().values().stream().flatMap(List::stream).toList();
     return all.isEmpty()
         ? ""
-        : "; "
+        : "During the stop, "
             + Words.some(
                 all.stream().map(each -> each.shownTopic() + "-" + each.number()).toList(), 2)
             + (stop.harmed().containsKey(ClusterIsrs.Harm.PERHAPS_BELOW_MIN_ISR) ? " may" : " will")
-            + " refuse acks=all during the stop";
+            + " refuse acks=all";
   }
 
   private static String effectOf(ClusterIsrs.Harm harm) {

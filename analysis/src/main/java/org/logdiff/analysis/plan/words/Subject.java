@@ -16,6 +16,7 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Precondition;
@@ -61,6 +62,13 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
 
   boolean has(Provision provision) {
     return !targets(provision).isEmpty();
+  }
+
+  /** Whether a rebuild finds its broker stopped, if the evidence still holds. */
+  boolean isOfStoppedBroker() {
+    return action.type() == ClusterAction.REBUILD_ON_DISK
+        && (targets(Provision.BROKER_STILL_STOPPED).size() == targets().size()
+            || targets().stream().allMatch(each -> each.assessment().isStopped(each.replica())));
   }
 
   /** The name of the action's broker. */
@@ -252,19 +260,31 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
 
   /** The end of a title whose step destroys good data if a statement or a default is false. */
   String reservation() {
-    if (has(Provision.RESTS_ON_STATEMENT)) {
-      return " (only if your statement is true)";
-    }
-    if (has(Provision.BEGINNING_IS_UNCONFIRMED)) {
-      return targets(Provision.BEGINNING_IS_UNCONFIRMED).size() == targets().size()
-          ? " (only if the missing beginning is confirmed)"
-          : " ("
-              + partitions(Provision.BEGINNING_IS_UNCONFIRMED)
-              + " only if the missing beginning is confirmed)";
+    String condition = condition();
+    if (!condition.isEmpty()) {
+      return " (" + condition + ")";
     }
     return assumedRetentions().isEmpty()
         ? ""
         : " (assuming " + Words.and(assumedRetentions()) + ")";
+  }
+
+  /** The same as a sentence below a short title. The instructions name the assumed settings. */
+  String caution(String verb) {
+    return condition().isEmpty() ? "" : verb + " " + condition() + ".";
+  }
+
+  private String condition() {
+    if (has(Provision.RESTS_ON_STATEMENT)) {
+      return "only if your statement is true";
+    }
+    if (!has(Provision.BEGINNING_IS_UNCONFIRMED)) {
+      return "";
+    }
+    return (targets(Provision.BEGINNING_IS_UNCONFIRMED).size() == targets().size()
+            ? ""
+            : partitions(Provision.BEGINNING_IS_UNCONFIRMED) + " ")
+        + "only if the missing beginning is confirmed";
   }
 
   /** As in {@code offsets.retention.minutes=10080}. */

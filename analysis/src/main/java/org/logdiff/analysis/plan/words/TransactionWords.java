@@ -106,6 +106,8 @@ record TransactionWords(Subject subject) {
                 "Do not abort the open transaction in "
                     + subject.partitions()
                     + ": it was committed")
+            .inShort(
+                "Do not abort the open transaction in " + subject.partitions(), "It was committed.")
             .say(
                 "The evidence shows that it was committed. An ABORT would hide committed records for good.")
             .sayIf(
@@ -196,6 +198,14 @@ record TransactionWords(Subject subject) {
                 + "Ask the coordinator about the open transaction in "
                 + subject.partitions()
                 + " with logdiff txns, and write no marker until then")
+        .inShort(
+            "Ask the coordinator with logdiff txns",
+            (subject.has(Provision.START_COORDINATORS)
+                    ? "If a partition of __transaction_state has no leader or is below min.insync.replicas, start its brokers. "
+                    : "")
+                + "Write no marker in "
+                + subject.partitions()
+                + " until then.")
         .say(
             "The producer may be running a transaction there, and may still commit it. Check that every partition of __transaction_state has a leader, and is not below min.insync.replicas. Otherwise bring back its brokers.",
             TOOLS.describe(List.of(TransactionCoordinatorLog.TOPIC)))
@@ -238,6 +248,9 @@ record TransactionWords(Subject subject) {
               "Release the consumers of "
                   + subject.partitions()
                   + ": commit the transaction if it was committed, and abort it if it was aborted")
+          .inShort(
+              "Release the consumers of " + subject.partitions(),
+              "Commit the transaction if it was committed, and abort it if it was aborted.")
           .say(
               "Do this only when you know the outcome. "
                   + subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING)

@@ -15,6 +15,9 @@ record UnseenWords(Subject subject) {
                 + "; the repair of "
                 + subject.partitions()
                 + " depends on it")
+        .inShort(
+            "Compare again with " + brokers(),
+            "The repair of " + subject.partitions() + " depends on it.")
         .say(
             "A replica that was not compared may be correct, and the others can then be rebuilt from it. "
                 + placeholder(),

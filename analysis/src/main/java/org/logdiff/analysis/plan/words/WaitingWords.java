@@ -66,6 +66,11 @@ record WaitingWords(Subject subject) {
                 + "Wait for the transactions that may still be running in "
                 + subject.partitions()
                 + " to end")
+        .inShort(
+            "Wait for the transactions in " + subject.partitions() + " to end",
+            hasTimeout
+                ? "If the producer is a stopped job that commits on a restore, as Flink does, restore it before the timeout."
+                : "")
         .sayIf(
             hasTimeout,
             "Restore the job from its latest checkpoint, because a start without that checkpoint aborts the transaction. Restore it in time even if a lost marker of another transactional id is not written yet. If the timeout comes first, have the application's team send those saved records again that the job does not repeat.")

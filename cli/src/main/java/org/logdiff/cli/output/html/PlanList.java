@@ -1,11 +1,15 @@
 package org.logdiff.cli.output.html;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanOutline;
+import org.logdiff.analysis.plan.words.PlanPath;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.text.AskedKeyLines;
@@ -28,34 +32,37 @@ public final class PlanList {
 
   /** All titles fit the screen: only the first step with a command is unfolded. */
   public void write(Plan plan) throws IOException {
-    html.begin("div", "class", "plan").element("h2", "What to do").begin("ol");
+    html.begin("div", "class", "plan").element("h2", "What to do");
+    Optional<String> beforeStart = PlanWords.beforeAnyStart(plan);
+    if (beforeStart.isPresent()) {
+      html.element("p", beforeStart.get());
+    }
+    html.begin("ol");
     boolean isOpen = true;
-    for (Plan.Step step : plan.steps()) {
+    for (PlanOutline.Line line : PlanOutline.inFull(plan.steps())) {
       html.begin("li");
       if (isOpen) {
         html.begin("details", "open", "open");
       } else {
         html.begin("details");
       }
-      html.element(
-          "summary",
-          PlanWords.title(step) + askedKeys.of(step.actions().get(0)).map(": "::concat).orElse(""));
-      for (Action action : step.inOrder()) {
-        Advice advice = PlanWords.of(action);
-        advice(step.inOrder().size() > 1 ? advice.title() : null, advice);
-        isOpen &= advice.instructions().stream().allMatch(each -> each.commands().isEmpty());
+      html.begin("summary").text(line.title() + keysOf(line.step().actions().get(0)));
+      if (!line.caution().isEmpty()) {
+        html.text(". ").element("small", line.caution());
       }
-      for (Action action : step.alternatives()) {
-        Advice advice = PlanWords.of(action);
-        advice(
-            "Or instead, "
-                + PlanWords.asClause(advice.title())
-                + askedKeys.of(action).map(": "::concat).orElse(""),
-            advice);
+      html.end();
+      for (PlanPath.Part part : PlanPath.of(line.step())) {
+        if (part.title().isPresent()) {
+          html.element("h4", part.title().get());
+        }
+        instructions(part.instructions(), part.risk());
+        isOpen &= part.instructions().stream().allMatch(each -> each.commands().isEmpty());
       }
+      alternatives(line.step());
       html.end().endLine();
     }
     html.end();
+    contingencies(PlanPath.contingencies(plan.steps()));
     html.begin("p", "class", "note")
         .text("Open a step for its checks and commands. A click selects a whole command.");
     for (Map.Entry<String, String> variable : PlanWords.variables(plan).entrySet()) {
@@ -64,22 +71,52 @@ public final class PlanList {
     html.end().endLine();
   }
 
-  private void advice(String title, Advice advice) throws IOException {
-    if (title != null) {
-      html.element("h4", title);
+  private String keysOf(Action action) {
+    return askedKeys.of(action).map(": "::concat).orElse("");
+  }
+
+  private void alternatives(Plan.Step step) throws IOException {
+    Optional<String> ways = PlanPath.otherWays(step);
+    if (ways.isEmpty()) {
+      return;
     }
-    for (Advice.Instruction instruction : advice.inFull()) {
-      html.element("p", instruction.text());
-      for (Command command : instruction.commands()) {
-        GivenInputs.Pasted pasted = inputs.in(command);
-        html.element("pre", pasted.command().text(), "class", "command");
-        if (pasted.note().isPresent()) {
-          html.element("p", pasted.note().get());
-        }
+    html.begin("details").element("summary", "Or " + ways.get());
+    for (Action action : step.alternatives()) {
+      Advice advice = PlanWords.of(action);
+      html.element("h4", advice.title() + keysOf(action));
+      instructions(advice.inFull(), advice.risk());
+    }
+    html.end();
+  }
+
+  private void contingencies(List<PlanPath.Contingency> all) throws IOException {
+    if (all.isEmpty()) {
+      return;
+    }
+    html.begin("details").element("summary", PlanPath.CONTINGENCIES);
+    for (PlanPath.Contingency each : all) {
+      instruction(each.steps() + ": ", each.instruction());
+    }
+    html.endLine();
+  }
+
+  private void instructions(List<Advice.Instruction> all, String risk) throws IOException {
+    for (Advice.Instruction instruction : all) {
+      instruction("", instruction);
+    }
+    if (risk != null) {
+      html.begin("p").element("strong", "Risk: ").text(risk).end();
+    }
+  }
+
+  private void instruction(String lead, Advice.Instruction instruction) throws IOException {
+    html.element("p", lead + instruction.text());
+    for (Command command : instruction.commands()) {
+      GivenInputs.Pasted pasted = inputs.in(command);
+      html.element("pre", pasted.command().text(), "class", "command");
+      if (pasted.note().isPresent()) {
+        html.element("p", pasted.note().get());
       }
-    }
-    if (advice.risk() != null) {
-      html.begin("p").element("strong", "Risk: ").text(advice.risk()).end();
     }
   }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Phase;
@@ -13,16 +12,21 @@ import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PartitionLists;
 import org.logdiff.analysis.plan.words.PlanOutline;
+import org.logdiff.analysis.plan.words.PlanPath;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.QuestionWords;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 
-/** What to do: a line for each step, or all its checks and commands. */
+/**
+ * What to do: a line for each step, or its checks and commands. Only --verbose has the
+ * alternatives.
+ */
 public final class PlanSection {
   private static final int INDENT = 2;
   private static final int MOST_COMMANDS = 2;
+  private static final String OTHER_WAYS = "Other ways";
 
   private final Page page;
   private final AskedKeyLines askedKeys;
@@ -71,39 +75,63 @@ public final class PlanSection {
         INDENT,
         Style.STRONG,
         isFull ? "What to do" : "What to do, in order (--plan adds the checks and commands)");
+    List<Plan.Step> steps = lines.stream().map(PlanOutline.Line::step).toList();
+    List<PlanPath.Contingency> contingencies = isFull ? PlanPath.contingencies(steps) : List.of();
     if (isFull) {
-      if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
-        page.paragraph(
-            INDENT,
-            "The comparison's --plan-script FILE writes these steps as a script that checks the cluster before each one.");
-      }
-      List<Advice> all = plan.actionsAndAlternatives().stream().map(PlanWords::of).toList();
-      variables(PlanWords.variables(all));
-      lists(all);
+      preface(plan, detail, !contingencies.isEmpty());
+    }
+    Optional<String> beforeStart = PlanWords.beforeAnyStart(plan);
+    if (beforeStart.isPresent()) {
+      page.paragraph(INDENT, beforeStart.get());
     }
     for (PlanOutline.Line line : lines) {
-      Plan.Step step = line.step();
-      String lead = line.number() + ". ";
-      if (isFull) {
-        page.blank();
-      }
-      Optional<String> keys =
-          isFull ? askedKeys.of(step.actions().get(0)) : askedKeys.onScreen(step.actions().get(0));
-      page.item(INDENT, lead, line.title() + (keys.isPresent() ? ":" : "."));
-      if (keys.isPresent()) {
-        page.spaced(INDENT + lead.length(), "", keys.get());
-      }
-      if (isFull) {
-        inFull(step, INDENT + lead.length());
-      } else if (step.actions().get(0).type() == ClusterAction.DECIDE) {
-        answer(QuestionWords.inShort(step.actions().get(0)), INDENT + lead.length());
-      }
+      step(line, detail);
     }
-
     if (!isFull) {
       pauseInForce(plan, room);
     }
+    contingencies(contingencies);
+    if (detail == Detail.VERBOSE) {
+      alternatives(lines);
+    }
     page.blank();
+  }
+
+  private void preface(Plan plan, Detail detail, boolean hasContingencies) throws IOException {
+    if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
+      page.paragraph(INDENT, "The comparison's --plan-script FILE writes these steps as a script.");
+    }
+    List<Advice> printed =
+        (detail == Detail.VERBOSE ? plan.actionsAndAlternatives() : plan.actions())
+            .stream().map(PlanWords::of).toList();
+    variables(PlanWords.variables(printed));
+    lists(printed);
+    if (hasContingencies) {
+      page.paragraph(INDENT, "If a check fails, stop, and read below the last step.");
+    }
+  }
+
+  private void step(PlanOutline.Line line, Detail detail) throws IOException {
+    boolean isFull = detail != Detail.SUMMARY;
+    Action first = line.step().actions().get(0);
+    String lead = line.number() + ". ";
+    int indent = INDENT + lead.length();
+    if (isFull) {
+      page.blank();
+    }
+    Optional<String> keys = isFull ? askedKeys.of(first) : askedKeys.onScreen(first);
+    page.item(INDENT, lead, line.title() + (keys.isPresent() ? ":" : "."));
+    if (keys.isPresent()) {
+      page.spaced(indent, "", keys.get());
+    }
+    if (!line.caution().isEmpty()) {
+      page.paragraph(indent, line.caution());
+    }
+    if (isFull) {
+      mainPath(line.step(), detail, indent);
+    } else if (first.type() == ClusterAction.DECIDE) {
+      answer(QuestionWords.inShort(first), indent);
+    }
   }
 
   /** The question is of no use without the command that takes its answer. */
@@ -171,19 +199,12 @@ public final class PlanSection {
         || action.type() == ClusterAction.REBUILD_ON_DISK;
   }
 
-  /**
-   * Minor steps at the end are shown only for warnings that have no others. No step before a shown
-   * one is left out, so that each keeps its number.
-   */
+  /** All steps, or none if they are only remarks on infos. */
   private static List<Plan.Step> onScreen(List<Plan.Step> steps) {
-    Predicate<Plan.Step> isMain = step -> step.phase() != Phase.REMARKS;
-    Predicate<Plan.Step> isShown =
-        steps.stream().anyMatch(isMain) ? isMain : PlanSection::isForMoreThanInfos;
-    int end = steps.size();
-    while (end > 0 && !isShown.test(steps.get(end - 1))) {
-      end--;
-    }
-    return steps.subList(0, end);
+    return steps.stream()
+            .anyMatch(step -> step.phase() != Phase.REMARKS || isForMoreThanInfos(step))
+        ? steps
+        : List.of();
   }
 
   private static boolean isForMoreThanInfos(Plan.Step step) {
@@ -195,7 +216,7 @@ public final class PlanSection {
 
   private void variables(Map<String, String> variables) throws IOException {
     if (!variables.isEmpty()) {
-      page.paragraph(INDENT, "The commands use these shell variables:");
+      page.paragraph(INDENT, "Set these shell variables:");
     }
     for (Map.Entry<String, String> variable : variables.entrySet()) {
       page.item(2 * INDENT, variable.getKey() + ": ", variable.getValue());
@@ -214,25 +235,61 @@ public final class PlanSection {
     }
   }
 
-  private void inFull(Plan.Step step, int indent) throws IOException {
-    for (Action action : step.inOrder()) {
-      Advice advice = PlanWords.of(action);
-      if (step.inOrder().size() > 1) {
-        page.heading(indent, Style.STRONG, advice.title() + ":");
-      }
-      logsNearby(action, indent);
-      instructions(advice, indent);
+  private void mainPath(Plan.Step step, Detail detail, int indent) throws IOException {
+    Optional<String> otherWays = PlanPath.otherWays(step);
+    if (otherWays.isPresent()) {
+      page.paragraph(
+          indent,
+          (detail == Detail.VERBOSE
+                  ? "See \"" + OTHER_WAYS + "\" below to "
+                  : "--verbose shows how to ")
+              + otherWays.get()
+              + ".");
     }
-    for (Action action : step.alternatives()) {
-      Advice advice = PlanWords.of(action);
-      page.blank();
-      page.heading(indent, Style.STRONG, "Or instead, " + PlanWords.asClause(advice.title()) + ":");
-      Optional<String> keys = askedKeys.of(action);
-      if (keys.isPresent()) {
-        page.spaced(indent, "", keys.get());
+    for (PlanPath.Part part : PlanPath.of(step)) {
+      if (part.title().isPresent()) {
+        page.heading(indent, Style.STRONG, part.title().get() + ":");
       }
-      logsNearby(action, indent);
-      instructions(advice, indent);
+      logsNearby(part.action(), indent);
+      instructions(part.instructions(), part.risk(), indent);
+    }
+  }
+
+  private void contingencies(List<PlanPath.Contingency> all) throws IOException {
+    if (!all.isEmpty()) {
+      page.blank();
+      page.heading(INDENT, Style.STRONG, PlanPath.CONTINGENCIES);
+    }
+    for (PlanPath.Contingency each : all) {
+      page.item(INDENT, "- ", each.steps() + ": " + each.instruction().text());
+      commands(each.instruction(), INDENT);
+    }
+  }
+
+  private void alternatives(List<PlanOutline.Line> lines) throws IOException {
+    if (lines.stream().anyMatch(line -> !line.step().alternatives().isEmpty())) {
+      page.blank();
+      page.heading(INDENT, Style.STRONG, OTHER_WAYS);
+    }
+    for (PlanOutline.Line line : lines) {
+      for (Action action : line.step().alternatives()) {
+        Advice advice = PlanWords.of(action);
+        page.blank();
+        page.heading(
+            INDENT,
+            Style.STRONG,
+            "Instead of step "
+                + line.number()
+                + (line.step().precautions().isEmpty() ? ", " : ", but after its saves, ")
+                + PlanWords.asClause(advice.title())
+                + ":");
+        Optional<String> keys = askedKeys.of(action);
+        if (keys.isPresent()) {
+          page.spaced(INDENT, "", keys.get());
+        }
+        logsNearby(action, INDENT);
+        instructions(advice.inFull(), advice.risk(), INDENT);
+      }
     }
   }
 
@@ -244,17 +301,17 @@ public final class PlanSection {
     }
   }
 
-  private void instructions(Advice advice, int indent) throws IOException {
-    instructions(advice.inFull(), advice.risk(), indent);
+  private void commands(Advice.Instruction instruction, int indent) throws IOException {
+    for (Command command : instruction.commands()) {
+      page.command(indent + INDENT, lists.shortened(command));
+    }
   }
 
   private void instructions(List<Advice.Instruction> all, String risk, int indent)
       throws IOException {
     for (Advice.Instruction instruction : all) {
       page.item(indent, "- ", instruction.text());
-      for (Command command : instruction.commands()) {
-        page.command(indent + INDENT, lists.shortened(command));
-      }
+      commands(instruction, indent);
     }
     if (risk != null) {
       page.item(indent, "Risk: ", risk);

@@ -19,7 +19,7 @@ class ReadmePictureTest {
   private static final List<String> STEPS_IN_PICTURE =
       List.of(
           "Start brokers 1 and 3, so that a correct replica leads foo-0",
-          "Pause compaction of foo, back up all replicas of foo-0, and save the 3 keys",
+          "Pause compaction, back up the replicas, and save the 3 keys",
           "Rebuild foo-0 on broker 2: move directory foo-0 away, then start broker 2",
           "Compare again, then resume compaction",
           "If consumers have stored wrong data, produce the right records");

@@ -10,8 +10,8 @@ import org.logdiff.brokers.server.Server;
 import org.logdiff.brokers.stage.Stage;
 
 /**
- * Pastes the commands that {@code --plan} prints into a shell, each as it stands. It leaves out the
- * alternatives, and waits where the text says so.
+ * Pastes the commands that {@code --plan} prints into a shell, each as it stands. It waits where
+ * the text says so, and ends with the last step.
  */
 final class PastedPlan {
   private final Stage stage;
@@ -29,11 +29,9 @@ final class PastedPlan {
    * @param partitions those that the plan rebuilds
    */
   void carryOut(String comparison, List<TopicPartition> partitions) throws Exception {
-    boolean isAlternative = false;
     for (String line : run("logdiff " + comparison + " --plan", 1).lines().toList()) {
-      isAlternative = line.contains("Or instead") || (isAlternative && !line.isBlank());
-      if (isAlternative) {
-        continue;
+      if (line.contains("If something goes wrong")) {
+        break;
       }
       if (line.contains("Wait until it is back in the ISR")) {
         for (TopicPartition partition : partitions) {
