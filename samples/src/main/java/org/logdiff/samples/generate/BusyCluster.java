@@ -85,6 +85,9 @@ final class BusyCluster {
       }
     }
     close();
+    if (options.shape() == Shape.BUSY_COPIED) {
+      foo.get(0).damageFirstBatch(1);
+    }
   }
 
   private void skipAbort(long round) throws IOException {

@@ -1,6 +1,7 @@
 package org.logdiff.samples.generate;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -74,6 +76,18 @@ final class EqualReplicas {
       writer.append(batch.buffer(), WrittenBatch.ofOneRecord(endOffset), timestampMs, endOffset);
     }
     endOffset++;
+  }
+
+  /**
+   * Flips a bit after the first batch's header, so that its checksum fails.
+   *
+   * @param replica its number from 0 on
+   */
+  void damageFirstBatch(int replica) throws IOException {
+    Path log = directories.get(replica).resolve("%020d.log".formatted(0));
+    byte[] bytes = Files.readAllBytes(log);
+    bytes[DefaultRecordBatch.RECORD_BATCH_OVERHEAD] ^= 1;
+    Files.write(log, bytes);
   }
 
   void close() throws IOException {

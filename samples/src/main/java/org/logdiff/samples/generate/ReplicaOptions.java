@@ -111,6 +111,7 @@ public record ReplicaOptions(
         arguments.flag("lost-tombstone"),
         arguments.flag("old-protocol"),
         (int) arguments.number("epochs", shape == Shape.BROKEN ? 3 : 1),
-        ActiveIndexes.named(arguments.text("indexes", "trimmed")));
+        ActiveIndexes.named(
+            arguments.text("indexes", shape == Shape.BUSY_COPIED ? "sparse" : "trimmed")));
   }
 }

@@ -60,10 +60,16 @@ public enum Shape {
   /**
    * As {@link #BUSY}, and the coordinator has skipped an ABORT while {@code foo-0} had no leader.
    */
-  BUSY_BROKEN;
+  BUSY_BROKEN,
+
+  /**
+   * As {@link #BUSY}, with a damaged batch in broker 2's {@code foo-0}. The copy fits both running
+   * and crashed brokers.
+   */
+  BUSY_COPIED;
 
   boolean isBusy() {
-    return this == BUSY || this == BUSY_BROKEN;
+    return this == BUSY || this == BUSY_BROKEN || this == BUSY_COPIED;
   }
 
   boolean hasOutage() {
@@ -94,7 +100,7 @@ public enum Shape {
   /** Whether a replica was cleaned. */
   boolean isCleaned(int replica) {
     return switch (this) {
-      case EQUAL, BUSY, BUSY_BROKEN -> false;
+      case EQUAL, BUSY, BUSY_BROKEN, BUSY_COPIED -> false;
       case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS, BROKEN, LARGE -> true;
       case BEHIND, TRANSACTIONS, CHANGELOG, CLUSTER -> replica == 0;
     };

@@ -37,7 +37,7 @@ class GenerateReplicasTest {
   @EnumSource(
       value = Shape.class,
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"CLUSTER", "BUSY", "BUSY_BROKEN"})
+      names = {"CLUSTER", "BUSY", "BUSY_BROKEN", "BUSY_COPIED"})
   void batchesAreValidAndInOrder(Shape shape) throws IOException {
     GenerateReplicas.generate(options("a", shape, "--replicas", "3", "--codec", "zstd"));
     for (String broker : List.of("kafka1", "kafka2", "kafka3")) {
@@ -61,7 +61,7 @@ class GenerateReplicasTest {
   @EnumSource(
       value = Shape.class,
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"CLUSTER", "BUSY", "BUSY_BROKEN"})
+      names = {"CLUSTER", "BUSY", "BUSY_BROKEN", "BUSY_COPIED"})
   void sameSeedSameBytes(Shape shape) throws IOException {
     GenerateReplicas.generate(options("a", shape, "--seed", "7"));
     GenerateReplicas.generate(options("b", shape, "--seed", "7"));

@@ -105,6 +105,12 @@ enum Workload {
       "as busy, with a skipped ABORT in foo-0, and a running transaction of each producer in foo-1",
       "--shape busy-broken --partitions 2"),
 
+  /** The plan rebuilds a replica of a broker that may be down. */
+  BUSY_COPIED(
+      BUSY.count,
+      "as busy, with a damaged batch in foo-0, in a copy that fits running and crashed brokers",
+      "--shape busy-copied"),
+
   /** (10) The incident that logdiff is for. */
   OUTAGE(
       2_000_000,
@@ -194,7 +200,7 @@ enum Workload {
   }
 
   boolean isBusy() {
-    return this == BUSY || this == BUSY_BROKEN;
+    return this == BUSY || this == BUSY_BROKEN || this == BUSY_COPIED;
   }
 
   static Workload named(String name) {
