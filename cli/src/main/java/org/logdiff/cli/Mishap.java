@@ -6,6 +6,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -22,10 +23,17 @@ final class Mishap {
     console.complain(
         problem instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
             ? UnknownOption.complaint(unmatched, arguments, console)
-            : problem.getMessage());
+            : problem.getMessage() + ofBareJson(problem));
     CommandLine command = problem.getCommandLine();
     console.advise("Try '" + help(command, arguments) + "' for more information.");
     return ExitStatus.NOT_DONE;
+  }
+
+  private static String ofBareJson(ParameterException problem) {
+    return problem instanceof MissingParameterException
+            && problem.getMessage().contains("option '--json'")
+        ? "; --json - prints to standard output"
+        : "";
   }
 
   /** What shows the help of a command; in the shell it is asked for without the program's name. */

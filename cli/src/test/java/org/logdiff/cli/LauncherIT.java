@@ -601,7 +601,7 @@ class LauncherIT {
             folder);
     assertEquals(2, outcome.status(), outcome.err());
     String name = locale.matches(".*\\.(UTF-8|utf8)") ? "d\u00efr" : "d\\u{ef}r";
-    assertTrue(outcome.err().endsWith("/" + name + ": it is a directory\n"), outcome.err());
+    assertTrue(outcome.err().contains("/" + name + ": it is a directory;"), outcome.err());
     assertEquals(List.of(), list(given));
   }
 

@@ -72,7 +72,7 @@ class ProgramTest {
       quoteCharacter = '`',
       value = {
         "| no directories given: name at least two brokers' log dirs, or --bootstrap-server HOST:PORT",
-        "inspct /a /b | 'inspct' is neither a directory here nor a command; commands: COMMANDS",
+        "inspct /a /b | 'inspct' is neither a directory here nor a command; did you mean inspect?",
         "/a /b help | 'help' is a command and must come first, but follows /a /b; write a directory of that name as ./help",
         "--show-keys help | 'help' is a command and must come first, but follows --show-keys; write a directory of that name as ./help",
         "--json x help | 'help' is a command and must come first, but follows --json x; write a directory of that name as ./help",
@@ -217,7 +217,7 @@ class ProgramTest {
     assertEquals(3, complaints.size(), test.err());
     assertTrue(
         complaints.get(0).endsWith("/no/such.json: there is no " + folder + "/no"), test.err());
-    assertTrue(complaints.get(1).endsWith(": it is a directory"), test.err());
+    assertTrue(complaints.get(1).contains(": it is a directory; --json takes a file"), test.err());
     assertTrue(complaints.get(2).endsWith(", which is being examined"), test.err());
   }
 

@@ -51,6 +51,7 @@ import org.logdiff.cli.option.EvidenceOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -64,6 +65,7 @@ import org.logdiff.cli.output.monitoring.ComparisonOutcome;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.OnDemand;
@@ -373,7 +375,6 @@ public final class CompareCommand extends ConsoleCommand {
     if (report.partitions().isEmpty()
         && !report.failures().isEmpty()
         && !cluster.isGiven(spec.commandLine())
-        && request.directories().stream().flatMap(List::stream).allMatch(Files::exists)
         && isOneBroker(console.view(), request)) {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
@@ -381,6 +382,12 @@ public final class CompareCommand extends ConsoleCommand {
         console.advise("    " + console.printable().inputs().lineOf("logdiff " + name));
       }
     }
+    directories.stream()
+        .filter(word -> !word.contains("/") && TopicPartition.parse(word).isPresent())
+        .filter(word -> !redact.redacts() && !Files.exists(Path.of(word)))
+        .filter(
+            word -> report.partitions().stream().anyMatch(each -> each.partition().equals(word)))
+        .forEach(word -> console.advise("To compare only " + word + ", give --partition " + word));
     ReportRecipe recipe =
         new ReportRecipe(
             request,
@@ -484,11 +491,10 @@ public final class CompareCommand extends ConsoleCommand {
   }
 
   private static boolean isOneBroker(EvidenceView view, ComparisonRequest request) {
-    return HeldReplicas.of(view, request.directories()).replicas().stream()
-            .map(HeldReplicas.HeldReplica::broker)
-            .distinct()
-            .count()
-        == 1;
+    HeldReplicas held = HeldReplicas.of(view, request.directories());
+    // A directory that is missing or cannot be read may be another broker's.
+    return held.failures().isEmpty()
+        && held.replicas().stream().map(HeldReplicas.HeldReplica::broker).distinct().count() == 1;
   }
 
   private ExitStatus write(
@@ -608,8 +614,12 @@ public final class CompareCommand extends ConsoleCommand {
   private void refuseUnknownCommand(String word) {
     if (word.matches("[a-z]+(-[a-z]+)*") && !Files.exists(Path.of(word))) {
       throw problem(
-          "'%s' is neither a directory here nor a command; commands: %s"
-              .formatted(word, String.join(", ", questions.keySet())));
+          "'%s' is neither a directory here nor a command; %s"
+              .formatted(
+                  word,
+                  NearMiss.of(word, List.copyOf(questions.keySet()))
+                      .map(near -> "did you mean " + near + "?")
+                      .orElse("commands: " + String.join(", ", questions.keySet()))));
     }
   }
 }

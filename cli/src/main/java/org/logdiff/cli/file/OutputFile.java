@@ -18,6 +18,9 @@ import org.logdiff.live.file.DurableFiles;
 
 /** A file that the user wants written: a report, a script, an archive or exported records. */
 public final class OutputFile {
+  /** Ends the objection to a directory. */
+  public static final String IS_DIRECTORY = ": it is a directory";
+
   /** Writes the content. */
   @FunctionalInterface
   public interface Content {
@@ -67,7 +70,7 @@ public final class OutputFile {
       return "cannot write " + given + ": " + reason(e);
     }
     if (Files.isDirectory(target)) {
-      return "cannot write " + given + ": it is a directory";
+      return "cannot write " + given + IS_DIRECTORY;
     }
     String reason = guard.reason(target);
     if (reason != null) {

@@ -69,7 +69,7 @@ public class FormOptions {
             && console.hasOneScreen()
             && !outputs(command).containsValue(STANDARD_OUTPUT)
             && !command.commandLine().getParseResult().hasMatchedOption("--redact");
-    failures.forEach(areInText ? console.log()::complained : console::complain);
+    failures.stream().distinct().forEach(areInText ? console.log()::complained : console::complain);
   }
 
   public boolean wantsJson() {
@@ -106,7 +106,9 @@ public class FormOptions {
       earlier.put(output.getKey(), file);
       String objection = isFile ? OutputFile.at(file).objection(EvidenceGuard.of(examined)) : null;
       if (objection != null) {
-        return objection;
+        return output.getKey().equals("--json") && objection.endsWith(OutputFile.IS_DIRECTORY)
+            ? objection + "; --json takes a file, and --json - prints to standard output"
+            : objection;
       }
     }
     return earlier.entrySet().stream()

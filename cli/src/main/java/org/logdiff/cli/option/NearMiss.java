@@ -5,12 +5,27 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jline.utils.Levenshtein;
 
-/**
- * Takes a word that is mistyped, cut short or in another case for the one that it can only mean.
- */
+/** Finds the word of a list that somebody has meant. */
 public final class NearMiss {
   private NearMiss() {}
 
+  /** The word itself, in any case, or its plural. */
+  public static Optional<String> exactly(String typed, List<String> words) {
+    return words.stream()
+        .filter(word -> typed.equalsIgnoreCase(word) || typed.equalsIgnoreCase(word + "s"))
+        .findFirst();
+  }
+
+  /** Says that a word is none of the list, and suggests the nearest. */
+  public static String refusal(String typed, List<String> words) {
+    return "'%s' is not one of %s%s"
+        .formatted(
+            typed,
+            String.join(", ", words),
+            of(typed, words).map(near -> "; did you mean " + near + "?").orElse(""));
+  }
+
+  /** The only word that a mistyped or shortened one can mean. */
   public static Optional<String> of(String typed, List<String> words) {
     String plain = typed.toLowerCase(Locale.ROOT).replaceAll("[ _]", "-");
     List<String> near =
@@ -18,6 +33,7 @@ public final class NearMiss {
             .filter(
                 word ->
                     word.startsWith(plain)
+                        || (plain.startsWith(word) && plain.length() <= word.length() + 3)
                         || Levenshtein.distance(word, plain) <= (word.length() > 6 ? 2 : 1))
             .toList();
     return words.contains(plain)

@@ -22,7 +22,12 @@ record AbortSection(SurveyReport report) {
     List<Abort> all = report.aborts();
     page.blank();
     if (all.isEmpty() && report.abortsNotListed() == 0) {
-      page.paragraph(INDENT, "No transaction with an ABORT marker has data in these partitions.");
+      page.paragraph(
+          INDENT,
+          "No transaction with an ABORT marker has data in these partitions"
+              + (report.lostMarkers().isEmpty()
+                  ? "."
+                  : ", but a transaction whose marker is lost can have been aborted."));
       return;
     }
     int skipped = Math.max(0, all.size() - most);
