@@ -87,6 +87,16 @@ class UnreadableFileLawTest {
     requireLaw("verify-evidence @report.json @kafka1 @kafka2");
   }
 
+  @Test
+  void anUnreadableLogDirIsNotTakenForAMissingBroker() throws IOException {
+    take(HEALTHY);
+    Fault fault = new Fault(FailingDisk.Failure.LIST, cluster.resolve("kafka2"));
+    Run run = run("@kafka1 @kafka2 -p foo-0", new FailingDisk(fault));
+    assertEquals(2, run.status);
+    assertTrue(run.err.contains("kafka2") && !run.err.contains("Add the other"), run.err);
+    assertTrue(run("@kafka1 -p foo-0", new FailingDisk(null)).err.contains("Add the other"));
+  }
+
   private void requireLaw(String command) throws IOException {
     FailingDisk sound = new FailingDisk(null);
     Run green = run(command, sound);

@@ -42,6 +42,7 @@ public final class Console {
   private Printable printable;
   private UnaryOperator<String> complaintLayout = UnaryOperator.identity();
   private EvidenceView view;
+  private String resultsName = "standard output";
   private LongSupplier nanoClock = () -> 0;
   private final InputStream in;
   private final boolean inIsTerminal;
@@ -177,8 +178,9 @@ public final class Console {
   /**
    * The same surroundings for a command whose results go to a file, so without colour or breaks.
    */
-  public Console into(OutputStream file) {
-    return new Console(
+  public Console into(OutputStream file, String name) {
+    Console other =
+        new Console(
             new ResultStream(file),
             err,
             false,
@@ -188,8 +190,9 @@ public final class Console {
             in,
             inIsTerminal,
             interruption,
-            view)
-        .timedBy(nanoClock);
+            view);
+    other.resultsName = name;
+    return other.timedBy(nanoClock);
   }
 
   /** Sets the clock by which a run counts as long. Without one, no run does. */
@@ -280,6 +283,11 @@ public final class Console {
     printable = printable.with(inputs);
   }
 
+  /** Has all further hints name the shell's commands. */
+  public void use(Prompt prompt) {
+    printable = printable.at(prompt);
+  }
+
   /** What the running command calls its brokers, in its requests and in its output. */
   public BrokerNames brokerNames() {
     return printable.brokerNames();
@@ -344,7 +352,7 @@ public final class Console {
     if (!unwritten.isEmpty() && !isUnwrittenListed) {
       List<String> outputs = new ArrayList<>(unwritten.values());
       if (results.failure() != null) {
-        outputs.add("standard output");
+        outputs.add(resultsName);
       }
       write("logdiff: NOT WRITTEN: " + printable.text(String.join(", ", outputs)) + "\n");
       isUnwrittenListed = true;
@@ -381,7 +389,7 @@ public final class Console {
     out.flush();
     IOException failure = results.failure();
     if (failure != null) {
-      complain("cannot write to standard output: " + failure.getMessage());
+      complain("cannot write to " + resultsName + ": " + failure.getMessage());
     }
     listUnwritten();
     return failure == null;

@@ -21,7 +21,7 @@ public final class GivenInputs {
   /** The option that names a running cluster. */
   public static final String CLUSTER = "--bootstrap-server";
 
-  private static final String OTHERS = "OTHER_DIR...";
+  static final String OTHERS = "OTHER_DIR...";
 
   private final List<String> directories;
   private final List<Option> options;
@@ -64,6 +64,10 @@ public final class GivenInputs {
   /** The same inputs, for a caller that has counted their brokers itself. */
   public GivenInputs ofBrokers(int count) {
     return new GivenInputs(directories, options, takes, () -> count);
+  }
+
+  List<String> directories() {
+    return directories;
   }
 
   /** A command that takes nothing but the inputs, on one line. */

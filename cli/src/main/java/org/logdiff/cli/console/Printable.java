@@ -1,5 +1,6 @@
 package org.logdiff.cli.console;
 
+import java.util.Optional;
 import org.jline.utils.WCWidth;
 import org.logdiff.analysis.replica.request.BrokerNames;
 
@@ -20,6 +21,7 @@ public final class Printable {
   private final int lineColumns;
   private final BrokerNames brokerNames;
   private final GivenInputs inputs;
+  private final Optional<Prompt> prompt;
 
   public Printable(boolean unicode) {
     this(unicode, 0, USUAL_LINE_COLUMNS);
@@ -30,7 +32,13 @@ public final class Printable {
    * @param lineColumns after which text is wrapped
    */
   Printable(boolean unicode, int screenColumns, int lineColumns) {
-    this(unicode, screenColumns, lineColumns, BrokerNames.STORED, GivenInputs.UNKNOWN);
+    this(
+        unicode,
+        screenColumns,
+        lineColumns,
+        BrokerNames.STORED,
+        GivenInputs.UNKNOWN,
+        Optional.empty());
   }
 
   private Printable(
@@ -38,7 +46,9 @@ public final class Printable {
       int screenColumns,
       int lineColumns,
       BrokerNames brokerNames,
-      GivenInputs inputs) {
+      GivenInputs inputs,
+      Optional<Prompt> prompt) {
+    this.prompt = prompt;
     this.inputs = inputs;
     this.brokerNames = brokerNames;
     this.lineColumns = lineColumns;
@@ -47,17 +57,33 @@ public final class Printable {
   }
 
   Printable unwrapped() {
-    return new Printable(unicode, 0, UNWRAPPED, brokerNames, inputs);
+    return new Printable(unicode, 0, UNWRAPPED, brokerNames, inputs, prompt);
   }
 
   /** The same for a text about the brokers of these names. */
   public Printable with(BrokerNames names) {
-    return new Printable(unicode, screenColumns, lineColumns, names, inputs);
+    return new Printable(unicode, screenColumns, lineColumns, names, inputs, prompt);
   }
 
   /** The same for a text whose commands take these inputs. */
   public Printable with(GivenInputs given) {
-    return new Printable(unicode, screenColumns, lineColumns, brokerNames, given);
+    return new Printable(unicode, screenColumns, lineColumns, brokerNames, given, prompt);
+  }
+
+  /** The same for a text that is read in the shell. */
+  public Printable at(Prompt ofShell) {
+    return new Printable(
+        unicode, screenColumns, lineColumns, brokerNames, inputs, Optional.of(ofShell));
+  }
+
+  /** Empty outside the shell. */
+  public Optional<Prompt> prompt() {
+    return prompt;
+  }
+
+  /** What a hint names to show keys: in the shell its command, and otherwise this option. */
+  public String keySwitch(String option) {
+    return prompt.isPresent() ? "'set keys'" : option;
   }
 
   /** Completes the commands that a text offers. */

@@ -7,9 +7,11 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.inspect.Detail;
@@ -21,6 +23,7 @@ import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.browse.LogSummaries;
+import org.logdiff.analysis.inspect.browse.StoredLogStarts;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -396,6 +399,8 @@ public final class InspectCommand extends ConsoleCommand {
   private final class Showing implements InspectionListener {
     private final List<ItemRenderer> renderers;
     private final boolean fillsFile;
+    private final StoredLogStarts logStarts = new StoredLogStarts(console.view());
+    private final Set<Path> notedDirectories = new HashSet<>();
 
     Showing(List<ItemRenderer> renderers, boolean fillsFile) {
       this.renderers = renderers;
@@ -404,11 +409,31 @@ public final class InspectCommand extends ConsoleCommand {
 
     @Override
     public void found(Item item) {
+      noteLogStart(item);
       each(renderer -> renderer.render(item));
+    }
+
+    /** DeleteRecords moves the log start offset, and leaves the records in their segment. */
+    private void noteLogStart(Item item) {
+      long offset =
+          item instanceof Item.Batch batch
+              ? batch.header().baseOffset()
+              : item instanceof Item.LogRecord found ? found.record().offset() : -1;
+      long start = offset < 0 || summary ? -1 : logStarts.ofSegment(item.file()).orElse(-1);
+      if (offset < start && notedDirectories.add(item.file().toAbsolutePath().getParent())) {
+        Item note =
+            new Item.Note(
+                item.file(),
+                "the log start offset is "
+                    + start
+                    + ", so consumers cannot read the records below it");
+        each(renderer -> renderer.render(note));
+      }
     }
 
     @Override
     public boolean takes(WholeBatch batch) {
+      noteLogStart(batch.item());
       try {
         return renderers.size() == 1 && renderers.get(0).takes(batch);
       } catch (IOException e) {

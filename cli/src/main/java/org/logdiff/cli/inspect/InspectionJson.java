@@ -55,6 +55,15 @@ public final class InspectionJson implements ItemRenderer {
     this.current = new ItemLines(shown, form, atMs, decoder);
   }
 
+  /** The object of one item's line, without keys and values. */
+  public static Object ofHidden(Item item, long atMs) {
+    return item instanceof Item.Batch batch
+        ? LogItemJson.BatchJson.of(batch, atMs)
+        : new ItemLines(
+                new ShownParts(false, false), DecodedForm.PLAIN_TEXT, atMs, RecordDecoder.NONE)
+            .json(item);
+  }
+
   /** Ends the output with a line of totals for each topic, partition and segment. */
   public void endWith(LogSummaries totals) {
     summaries = totals;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.analysis.inspect.browse.StoredLogStarts;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -30,9 +31,12 @@ final class LogTable {
   private final InspectionStyle style;
   private final RecordCells cells;
   private final TransactionOutcomes outcomes;
+  private final StoredLogStarts logStarts;
   private final boolean isOfBatches;
   private int offsetColumns;
   private boolean hasCut;
+  private boolean isBelowStart;
+  private boolean hasMarked;
 
   /** A batch of which no record has come yet. */
   private Item.Batch pending;
@@ -47,6 +51,7 @@ final class LogTable {
     this.style = style;
     this.cells = new RecordCells(style, bytes);
     this.outcomes = outcomes;
+    logStarts = new StoredLogStarts(outcomes.view());
     this.isOfBatches = isOfBatches;
   }
 
@@ -62,6 +67,7 @@ final class LogTable {
       return;
     }
     RecordBatchHeader header = item.header();
+    locate(item.file(), header.lastOffset());
     String columns = "%8s %7s %7s  %s";
     row(
         range(header),
@@ -81,6 +87,7 @@ final class LogTable {
   void record(Item.LogRecord item) throws IOException {
     pending = null;
     Record record = item.record();
+    locate(item.file(), record.offset());
     String offset = Long.toString(record.offset());
     Optional<ControlRecord.Type> marker =
         item.control().map(ControlRecord::type).filter(ControlRecord.Type::isEndTransaction);
@@ -109,6 +116,7 @@ final class LogTable {
       Item.Batch item = pending;
       RecordBatchHeader header = item.header();
       pending = null;
+      locate(item.file(), header.lastOffset());
       String what =
           header.isEmpty()
               ? (header.isControl() ? "empty control batch" : "empty batch")
@@ -123,12 +131,21 @@ final class LogTable {
 
   void finished() throws IOException {
     flush();
+    if (hasMarked) {
+      page.heading(0, Style.FAINT, "An offset with * is below the log start offset.");
+    }
     if (hasCut) {
       page.heading(
           0,
           Style.FAINT,
           "Lines that end in ~ are cut. --show-values, --long or a pipe shows them whole.");
     }
+  }
+
+  /** Before the row that ends at this offset. */
+  private void locate(Path file, long offset) {
+    isBelowStart = offset < logStarts.ofSegment(file).orElse(Long.MIN_VALUE);
+    hasMarked |= isBelowStart;
   }
 
   private static String range(RecordBatchHeader header) {
@@ -165,10 +182,16 @@ final class LogTable {
           List.of(
               new Page.Piece(
                   Style.FAINT,
-                  lead(isOfBatches ? "OFFSETS" : "OFFSET", "TIMESTAMP", "TXN") + restHeading)));
+                  lead(isOfBatches ? "OFFSETS" : "OFFSET", GAP, "TIMESTAMP", "TXN")
+                      + restHeading)));
     }
     String line =
-        lead(offsets, timestampMs == -1 ? "" : Times.of(timestampMs), outcome) + page.shown(rest);
+        lead(
+                offsets,
+                isBelowStart ? "* " : GAP,
+                timestampMs == -1 ? "" : Times.of(timestampMs),
+                outcome)
+            + page.shown(rest);
     boolean isWanted = isOfBatches || style.showsValues() || style.showsKeys();
     if (Printable.columns(line) <= page.tableWidth()) {
       page.row(
@@ -190,10 +213,10 @@ final class LogTable {
     }
   }
 
-  private String lead(String offsets, String time, String outcome) {
+  private String lead(String offsets, String mark, String time, String outcome) {
     return " ".repeat(Math.max(0, offsetColumns - offsets.length()))
         + offsets
-        + GAP
+        + mark
         + padded(time, Times.COLUMNS)
         + GAP
         + padded(outcome, OUTCOME_COLUMNS)

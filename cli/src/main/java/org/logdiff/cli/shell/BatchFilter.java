@@ -14,16 +14,22 @@ import org.logdiff.format.batch.RecordBatchHeader;
 /**
  * The rows that {@code batches} and {@code markers} list.
  *
+ * @param offsets empty if the list begins at the current offset
  * @param kinds some of {@link #KINDS}; empty for all
  * @param isOnlyDiffering whether the rows on which all replicas agree are left out
  */
 record BatchFilter(
-    OffsetSpan offsets,
+    boolean isOfMarkers,
+    Optional<OffsetSpan> offsets,
     Optional<ProducerArgument> producer,
     List<String> kinds,
-    boolean isOnlyDiffering,
-    int most) {
+    boolean isOnlyDiffering) {
   static final List<String> KINDS = List.of("data", "marker", "commit", "abort", "empty");
+
+  /** The offsets that the pages of the list can reach. */
+  OffsetSpan span() {
+    return offsets.orElse(new OffsetSpan(Long.MIN_VALUE, Long.MAX_VALUE));
+  }
 
   boolean takesEveryBatch() {
     return producer.isEmpty() && kinds.isEmpty() && !isOnlyDiffering;
@@ -31,7 +37,8 @@ record BatchFilter(
 
   boolean takes(Item.Batch batch) {
     RecordBatchHeader header = batch.header();
-    return producer.map(each -> each.wrote(header)).orElse(true)
+    return (!isOfMarkers || (header.isControl() && !header.isEmpty()))
+        && producer.map(each -> each.wrote(header)).orElse(true)
         && (kinds.isEmpty()
             || kinds.contains(header.isEmpty() ? "empty" : header.isControl() ? "marker" : "data")
             || batch.marker().map(Phrases::name).filter(kinds::contains).isPresent());

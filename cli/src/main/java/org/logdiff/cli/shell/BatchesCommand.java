@@ -8,19 +8,32 @@ import java.util.OptionalLong;
 import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.ProducerArgument;
+import org.logdiff.cli.shell.ListedRows.Window;
+import org.logdiff.cli.shell.ReplicaLists.Form;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists batches from the current offset on, without moving. */
+/** Lists batches from the current offset on, page by page, without moving. */
 abstract class BatchesCommand extends SessionCommand {
-  private static final int ROWS_ON_SCREEN = 20;
+  private static final int LINES_ON_SCREEN = 20;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "COUNT",
-      description = "How many. Default: 20 on the screen, and all in a pipe or a file.")
+      description = "How many. Default: a page on the screen, and all in a pipe or a file.")
   private Integer count;
+
+  @Option(
+      names = {"-b", "--back"},
+      description = "List the previous page. Without a current offset, begin at the log's end.")
+  private boolean isBack;
+
+  @Option(
+      names = {"-l", "--long"},
+      description = "Show each replica's segment, file position, size, codec and leader epoch too.")
+  private boolean isLong;
 
   @Option(
       names = "--differing",
@@ -47,36 +60,28 @@ abstract class BatchesCommand extends SessionCommand {
       description = "Only these offsets, both inclusive. Default: from the current offset on.")
   private OffsetSpan offsets;
 
-  @Option(names = "--json", arity = "0..1", paramLabel = "FILE", hidden = true)
-  private String json;
+  @Mixin private JsonOption json;
 
   private final LineRunner runner;
-  private final String name;
-  private final List<String> filter;
+  private final boolean isOfMarkers;
 
-  private BatchesCommand(Session session, LineRunner runner, String name, String... filter) {
+  private BatchesCommand(Session session, LineRunner runner, boolean isOfMarkers) {
     super(session);
     this.runner = runner;
-    this.name = name;
-    this.filter = List.of(filter);
+    this.isOfMarkers = isOfMarkers;
   }
 
   @Command(
       name = "batches",
       description = {
         "Lists the batches from the current offset on.",
-        "On all brokers of a partition, the replicas are side by side. 'inspect --batches' has more filters, and 'next batch' moves."
+        "Repeat the command for the next page. On all brokers of a partition, the replicas are side by side. 'inspect --batches' has more filters, and 'next batch' moves."
       },
       synopsisHeading = "Usage: ",
       customSynopsis = "batches [COUNT] [OPTION...]")
   static final class All extends BatchesCommand {
     All(Session session, LineRunner runner) {
-      super(session, runner, "batches");
-    }
-
-    @Override
-    int sideBySide(ReplicaLists lists) throws IOException {
-      return lists.batches();
+      super(session, runner, false);
     }
   }
 
@@ -84,93 +89,144 @@ abstract class BatchesCommand extends SessionCommand {
       name = "markers",
       description = {
         "Lists the transaction markers from the current offset on.",
-        "It compares the replicas first, and shows a lost marker as MISSING. 'batches' also shows the empty batches that removed markers have left."
+        "Repeat the command for the next page. It compares the replicas first, and shows a lost marker as MISSING. 'batches' also shows the empty batches that removed markers have left."
       },
       synopsisHeading = "Usage: ",
       customSynopsis = "markers [COUNT] [OPTION...]")
   static final class Markers extends BatchesCommand {
     Markers(Session session, LineRunner runner) {
-      super(session, runner, "markers", "--kind=marker,damaged");
-    }
-
-    @Override
-    int sideBySide(ReplicaLists lists) throws NotHere, IOException {
-      return lists.markers();
-    }
-
-    @Override
-    int ofOneReplica(BatchFilter wanted) throws NotHere {
-      new Comparisons(session()).warnOfLostMarkers();
-      return super.ofOneReplica(wanted);
+      super(session, runner, true);
     }
   }
 
-  /** Returns the exit status. */
-  abstract int sideBySide(ReplicaLists lists) throws NotHere, IOException;
-
   @Override
   final int run() throws NotHere, IOException {
-    OptionalLong here = session().position().offset();
-    BatchFilter wanted = wanted(here);
-    int status =
-        session().replicas().size() == 1 && wanted.takesEveryBatch()
-            ? ofOneReplica(wanted)
-            : sideBySide(new ReplicaLists(session(), wanted));
-    long first = wanted.offsets().first();
-    if (wanted.most() < Integer.MAX_VALUE) {
-      session()
-          .say(
-              "Up to %d are listed, from %s. '%s N' lists N."
-                  .formatted(wanted.most(), first >= 0 ? "offset " + first : "the start", name));
+    BatchFilter filter = filter();
+    Form form = json.isGiven() ? Form.JSON : isLong ? Form.LONG : Form.SHORT;
+    ReplicaLists lists = new ReplicaLists(session(), filter);
+    int most = most(form, lists.replicaCount());
+    boolean isPage = most < Integer.MAX_VALUE;
+    Optional<ShownPage> earlier =
+        session().page().filter(page -> isPage && page.filter().equals(filter));
+    Window window = earlier.map(page -> turned(page, form)).orElseGet(() -> fromHere(filter));
+    if (isBack && isPage) {
+      window = lists.lastOf(window, most);
     }
+    boolean isInspected =
+        form == Form.SHORT && lists.replicaCount() == 1 && filter.takesEveryBatch();
+    int status = isInspected ? inspect(lists, window, most) : lists.print(window, most, form);
+    Optional<ShownPage> shown = lists.shown(window, form);
+    if (isPage) {
+      shown.ifPresent(session()::turnTo);
+    }
+    if (shown.isEmpty() && lists.hasReadAll() && (isPage || !isInspected)) {
+      remark(nothing(filter, earlier.isPresent()));
+    } else if (isPage && shown.isPresent()) {
+      remark(
+          isBack
+              ? "Repeat the command for the previous page, or leave out --back for the next."
+              : lists.isFull()
+                  ? "Repeat the command for the next page, or add --back for the previous one."
+                  : "The list ends here. Add --back for the previous page.");
+    }
+    long here = session().position().offset().orElse(0);
     if (offsets == null
-        && first > 0
-        && (wanted.most() == Integer.MAX_VALUE || !wanted.takesEveryBatch())) {
+        && here > 0
+        && !isBack
+        && earlier.isEmpty()
+        && (!isPage || !filter.takesEveryBatch())) {
       session()
           .console()
           .advise(
               "The list begins at the current offset, %d. Add '--offsets 0..' for all."
-                  .formatted(first));
+                  .formatted(here));
     }
     return status;
   }
 
-  private BatchFilter wanted(OptionalLong here) {
-    if (json != null) {
-      throw problem("for JSON, use 'inspect --batches --json -', with '--kind marker' for markers");
-    }
+  private BatchFilter filter() {
     if (count != null && count < 1) {
       throw problem(count + " is not at least 1");
     }
-    kinds.replaceAll(
-        kind ->
-            NearMiss.of(kind, BatchFilter.KINDS)
-                .orElseThrow(
-                    () ->
-                        problem(
-                            "--kind: '"
-                                + kind
-                                + "' is not one of "
-                                + String.join(", ", BatchFilter.KINDS)
-                                + "; 'inspect' has more")));
-    boolean isOnScreen = session().console().outIsTerminal() && !session().isRedirected();
     return new BatchFilter(
-        offsets != null ? offsets : new OffsetSpan(here.orElse(Long.MIN_VALUE), Long.MAX_VALUE),
+        isOfMarkers,
+        Optional.ofNullable(offsets),
         Optional.ofNullable(producer).map(text -> ProducerArgument.parse(text, commandLine())),
-        kinds,
-        isOnlyDiffering,
-        count != null ? count : isOnScreen ? ROWS_ON_SCREEN : Integer.MAX_VALUE);
+        kinds.stream().map(this::kind).toList(),
+        isOnlyDiffering);
   }
 
-  int ofOneReplica(BatchFilter wanted) throws NotHere {
-    List<String> words =
-        new ArrayList<>(List.of("inspect", "--batches", "--limit=" + wanted.most()));
-    words.addAll(filter);
-    OffsetSpan span = wanted.offsets();
-    String range =
-        (span.first() < 0 ? "" : span.first())
-            + ".."
-            + (span.last() == Long.MAX_VALUE ? "" : span.last());
+  private String kind(String typed) {
+    return NearMiss.exactly(typed, BatchFilter.KINDS)
+        .orElseThrow(() -> problem("--kind: " + NearMiss.refusal(typed, BatchFilter.KINDS)));
+  }
+
+  private int most(Form form, int replicas) {
+    if (count != null) {
+      return count;
+    }
+    return session().console().outIsTerminal() && !session().isRedirected()
+        ? Math.max(1, LINES_ON_SCREEN / (form == Form.SHORT ? 1 : replicas))
+        : Integer.MAX_VALUE;
+  }
+
+  /** Somebody who asks for another form wants to see the rows on the screen in that form. */
+  private Window turned(ShownPage page, Form form) {
+    return isBack ? page.preceding() : form == page.form() ? page.following() : page.again();
+  }
+
+  private Window fromHere(BatchFilter filter) {
+    OptionalLong here = session().position().offset();
+    if (offsets != null || here.isEmpty()) {
+      return Window.of(filter.span());
+    }
+    return isBack
+        ? new Window(
+            new OffsetSpan(Long.MIN_VALUE, here.getAsLong()), row -> row.last() < here.getAsLong())
+        : Window.of(new OffsetSpan(here.getAsLong(), Long.MAX_VALUE));
+  }
+
+  private String nothing(BatchFilter filter, boolean isTurned) {
+    String sought = isOfMarkers ? "transaction marker" : "batch";
+    if (isTurned) {
+      return "The list has no " + (isBack ? "earlier " : "later ") + sought + ".";
+    }
+    return filter.takesEveryBatch()
+        ? "No replica has a " + sought + " there."
+        : "No " + sought + " there matches these options.";
+  }
+
+  /** A program that reads JSON must get nothing else. */
+  private void remark(String sentence) {
+    if (json.isGiven()) {
+      session().console().advise(sentence);
+    } else {
+      session().say(sentence);
+    }
+  }
+
+  /** The table of {@code inspect} has each transaction's outcome, and damage in its place. */
+  private int inspect(ReplicaLists lists, Window window, int most) throws NotHere {
+    long first = window.offsets().first();
+    long last = window.offsets().last();
+    if (most < Integer.MAX_VALUE) {
+      lists.pass(window, most);
+      Optional<ShownPage> page = lists.shown(window, Form.SHORT);
+      if (page.isEmpty() && lists.hasReadAll()) {
+        return DONE;
+      }
+      first = page.map(shown -> shown.first().first()).orElse(first);
+      last =
+          page.filter(any -> isBack || lists.isFull())
+              .map(shown -> shown.last().last())
+              .orElse(last);
+    }
+    List<String> words = new ArrayList<>(List.of("inspect", "--batches"));
+    if (isOfMarkers) {
+      new Comparisons(session()).warnOfLostMarkers();
+      words.add("--kind=marker,damaged");
+    }
+    String range = (first < 0 ? "" : first) + ".." + (last == Long.MAX_VALUE ? "" : last);
     if (!range.equals("..")) {
       words.add("--offsets=" + range);
     }

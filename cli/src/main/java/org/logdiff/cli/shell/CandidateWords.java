@@ -7,14 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.manual.CompletionWords;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
 /** What an option or parameter can be, by its label. */
 final class CandidateWords {
+  private static final int MOST_OFFSETS = 12;
+
   private final Session session;
   private final ShellTree tree;
 
@@ -62,7 +64,7 @@ final class CandidateWords {
     };
   }
 
-  /** Offsets that somebody may want to go to: of findings, and the log's ends are words. */
+  /** The current offset, and those to which the first findings lead. */
   private List<String> offsets() {
     Set<Long> offsets = new TreeSet<>();
     session.numbered().stream()
@@ -73,19 +75,16 @@ final class CandidateWords {
                     .partition()
                     .map(p -> p.toString().equals(numbered.partition()))
                     .orElse(true))
-        .forEach(numbered -> collect(numbered.finding(), offsets));
+        .flatMapToLong(
+            numbered ->
+                LongStream.concat(
+                    FindingCommand.offset(numbered).stream(),
+                    numbered.citedOffsets().stream().limit(1).mapToLong(Long::longValue)))
+        .distinct()
+        .limit(MOST_OFFSETS)
+        .forEach(offsets::add);
     session.position().offset().ifPresent(offsets::add);
     return offsets.stream().map(String::valueOf).toList();
-  }
-
-  private static void collect(Finding finding, Set<Long> offsets) {
-    if (finding.offset() != null) {
-      offsets.add(finding.offset());
-    }
-    finding.candidateOffsets().forEach(range -> offsets.add(range.first()));
-    if (finding.picture() != null) {
-      finding.picture().rows().forEach(row -> offsets.add(row.offsets().first()));
-    }
   }
 
   private List<String> findings() {
@@ -124,6 +123,9 @@ final class CandidateWords {
     from.forEach(position -> children(position, names));
     if (prefix.isEmpty() && session.position().broker().isPresent()) {
       session.holdings().brokers().forEach(broker -> names.add(broker + "/"));
+    }
+    if (prefix.isEmpty() && !word.isEmpty()) {
+      session.holdings().partitions().forEach(partition -> names.add(partition.toString()));
     }
     return names.stream().map(name -> prefix + name).distinct().toList();
   }

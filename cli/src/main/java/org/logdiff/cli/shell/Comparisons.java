@@ -36,6 +36,11 @@ final class Comparisons {
 
   /** A finding, by the number under which the shell lists it. */
   record Numbered(int number, String partition, Finding finding) {
+    /** Another finding of the same loss, which shares the number. */
+    Numbered with(Finding other) {
+      return new Numbered(number, partition, other);
+    }
+
     List<Long> citedOffsets() {
       return citedBatches().stream().map(Exhibit::offset).toList();
     }
@@ -220,11 +225,16 @@ final class Comparisons {
         .toList();
   }
 
-  private static boolean concerns(Finding finding, long offset) {
+  /** Whether the offset is that of a finding's lost record, or of a record that it cites. */
+  static boolean names(Finding finding, long offset) {
     return finding.offset() != null && finding.offset() == offset
-        || finding.candidateOffsets().stream().anyMatch(range -> range.contains(offset))
         || finding.exhibits().stream().anyMatch(e -> e.offset() != null && e.offset() == offset)
-        || FurtherKeys.of(finding).stream().anyMatch(member -> member.valueOffset() == offset)
+        || FurtherKeys.of(finding).stream().anyMatch(member -> member.valueOffset() == offset);
+  }
+
+  private static boolean concerns(Finding finding, long offset) {
+    return names(finding, offset)
+        || finding.candidateOffsets().stream().anyMatch(range -> range.contains(offset))
         || finding.picture() != null
             && finding.picture().rows().stream()
                 .anyMatch(row -> row.isSubject() && row.offsets().contains(offset));

@@ -72,7 +72,7 @@ final class FindCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    Optional<String> word = NearMiss.of(sought, words());
+    Optional<String> word = NearMiss.exactly(sought, words());
     if (text == null
         && !words().contains(sought)
         && word.filter(near -> !WITH_TEXT.contains(near)).isEmpty()) {
@@ -80,7 +80,7 @@ final class FindCommand extends ShowingCommand {
     }
     sought = word.orElse(sought);
     if (!words().contains(sought)) {
-      throw problem("'" + sought + "' is not one of " + String.join(", ", words()));
+      throw problem(NearMiss.refusal(sought, words()));
     }
     if (WITH_TEXT.contains(sought) != (text != null)) {
       throw problem(

@@ -63,7 +63,7 @@ final class FindingCommand extends ShowingCommand {
   }
 
   /** The offset of the lost record if it is known, and otherwise the record that shows the loss. */
-  private static OptionalLong offset(Comparisons.Numbered numbered) {
+  static OptionalLong offset(Comparisons.Numbered numbered) {
     Finding finding = numbered.finding();
     if (finding.offset() != null) {
       return OptionalLong.of(finding.offset());

@@ -11,8 +11,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.impact.Impacts;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.PartitionReport;
@@ -28,6 +31,7 @@ import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.format.TopicPartition;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,7 +44,7 @@ import picocli.CommandLine.Parameters;
           + " it compares the current partition, or all of them. The current partition comes first."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "findings [WORD...] [--all]")
+    customSynopsis = "findings [WORD...] [--all] [--json]")
 final class FindingsCommand extends ShowingCommand {
   /** So many lines are shared among the causes, so that each cause is on the first screens. */
   private static final int LINES = 12;
@@ -62,6 +66,8 @@ final class FindingsCommand extends ShowingCommand {
       description = "List every finding. Default: the first ones of each cause.")
   private boolean listsAll;
 
+  @Mixin private JsonOption json;
+
   private final Map<String, KeyWord> keyWords = new HashMap<>();
 
   FindingsCommand(Session session) {
@@ -74,6 +80,9 @@ final class FindingsCommand extends ShowingCommand {
     Optional<String> current = session().position().partition().map(TopicPartition::toString);
     if (current.isPresent() && session().isComparisonImplied()) {
       comparisons.reportOf(current.get());
+    }
+    if (json.isGiven()) {
+      return printJson(comparisons);
     }
     Summary summary = new ComparisonSummary(comparisons.result()).screen(null);
     session().showFindings();
@@ -123,6 +132,34 @@ final class FindingsCommand extends ShowingCommand {
                     + (namesOnlySomeKeys()
                         ? " A lost marker names only some of its keys, so also try 'key KEY'."
                         : ""));
+    return DONE;
+  }
+
+  /** An empty list does not mean that all is well, so standard error then has the verdict. */
+  private int printJson(Comparisons comparisons) throws NotHere, IOException {
+    Result<ComparisonReport> result =
+        comparisons.detailed(session().settings().showsValues(), false, true, Set.of()).getValue();
+    JsonRows lines = new JsonRows(session());
+    boolean isAnyListed = false;
+    for (Comparisons.Numbered example : Comparisons.numbered(result)) {
+      for (Finding finding : ListedFindings.allOf(List.of(example.finding()))) {
+        if (!session().console().wantsResults()) {
+          return DONE;
+        }
+        Comparisons.Numbered each = example.with(finding);
+        if (hasAllWords(each, subject(each), finding)) {
+          lines.finding(each);
+          isAnyListed = true;
+        }
+      }
+    }
+    if (!isAnyListed) {
+      session()
+          .console()
+          .advise(
+              (words.isEmpty() ? "There are no findings. " : "No finding has these words. ")
+                  + new ComparisonSummary(result).screen(null).verdict());
+    }
     return DONE;
   }
 

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.cli.console.Interruption;
+import org.logdiff.cli.console.Prompt;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.json.ToolJson;
@@ -30,6 +33,12 @@ final class LineRunner {
           "'inspect' lists the records here, and 'hex' shows their bytes",
           "grep",
           "'find KEY' and 'find value REGEX' search the log",
+          "plan",
+          "'diff --plan' prints the plan with its checks and commands",
+          "aborted",
+          "'txns --aborted' lists the aborted transactions, and 'markers --kind abort' their markers",
+          "more",
+          "repeat 'batches' or 'markers' for the next page",
           "txnindex",
           "'inspect *.txnindex' lists the aborted transactions of each replica");
 
@@ -48,6 +57,10 @@ final class LineRunner {
     this.base = base;
     this.tree = new ShellTree(session, base, this);
     this.defaults = new SessionDefaults(session, tree);
+    Holdings holdings = session.holdings();
+    Set<String> directories = new HashSet<>(holdings.arguments());
+    holdings.brokers().forEach(broker -> directories.add(holdings.argument(broker)));
+    session.console().use(new Prompt(base.names(), holdings.brokers().size() > 1, directories));
   }
 
   ShellTree tree() {
@@ -120,7 +133,7 @@ final class LineRunner {
             if (output.appends() && Files.isRegularFile(earlier)) {
               Files.copy(earlier, out.bytes());
             }
-            status[0] = session.writingTo(out.bytes(), () -> run(words));
+            status[0] = session.writingTo(out.bytes(), output.file(), () -> run(words));
           },
           true);
       return status[0];

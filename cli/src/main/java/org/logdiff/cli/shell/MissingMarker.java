@@ -1,8 +1,8 @@
 package org.logdiff.cli.shell;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.EachMarker;
@@ -16,10 +16,9 @@ import org.logdiff.cli.output.text.OutcomeWords;
  * A transaction marker that a replica has missed, by the comparison.
  *
  * @param offsets the marker was at one of them
- * @param sentence the finding's number and summary
  */
-record MissingMarker(String replica, OffsetRange offsets, String sentence) {
-  /** The first ones of the current partition that a filter takes. */
+record MissingMarker(OffsetRange offsets, String replica, Supplier<Comparisons.Numbered> found) {
+  /** Those of the current partition that a filter takes. */
   static List<MissingMarker> from(Session session, BatchFilter filter) throws NotHere {
     List<HeldReplica> replicas = session.allReplicas();
     if (replicas.size() < 2) {
@@ -28,33 +27,32 @@ record MissingMarker(String replica, OffsetRange offsets, String sentence) {
     List<MissingMarker> all = new ArrayList<>();
     for (Comparisons.Numbered numbered :
         new Comparisons(session).findingsOf(replicas.get(0).partition().toString())) {
-      for (Finding finding : EachMarker.in(List.of(numbered.finding()))) {
+      List<Finding> markers = EachMarker.in(List.of(numbered.finding()));
+      for (int i = 0; i < markers.size(); i++) {
+        Finding finding = markers.get(i);
+        int index = i; // thousands of findings are read again, and not kept on the heap
         AffectedTransaction.of(finding)
             .flatMap(AffectedTransaction::markerOffsets)
-            .filter(
-                span ->
-                    span.last() >= filter.offsets().first()
-                        && span.first() <= filter.offsets().last()
-                        && filter.takes(finding)
-                        && finding.producerId() != null)
+            .filter(span -> filter.takes(finding) && finding.producerId() != null)
             .ifPresent(
                 span ->
                     all.add(
                         new MissingMarker(
-                            finding.replica(),
-                            span,
-                            "Finding "
-                                + numbered.number()
-                                + ": "
-                                + FindingCertainty.summaryOf(finding)
-                                + OutcomeWords.decision(finding)
-                                + ".")));
+                            span, finding.replica(), () -> numbered.with(markers.get(index)))));
       }
     }
-    return all.stream()
-        .sorted(Comparator.comparingLong(each -> each.offsets.first()))
-        .limit(filter.most())
-        .toList();
+    return all;
+  }
+
+  /** The finding's number and summary. */
+  String sentence() {
+    Comparisons.Numbered numbered = found.get();
+    return "Finding "
+        + numbered.number()
+        + ": "
+        + FindingCertainty.summaryOf(numbered.finding())
+        + OutcomeWords.decision(numbered.finding())
+        + ".";
   }
 
   boolean isAt(Neighbourhood.Row row) {

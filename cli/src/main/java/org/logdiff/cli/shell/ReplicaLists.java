@@ -2,16 +2,17 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.Item;
@@ -22,10 +23,13 @@ import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.cli.shell.ListedRows.Window;
+import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Lists the batches or the markers of all replicas side by side. */
@@ -34,17 +38,33 @@ final class ReplicaLists {
   private static final int ROWS_OF_TABLE = 20_000;
 
   private static final int MARKERS_READ_AT_ONCE = 256;
+  private static final List<String> ORIGIN = List.of("producer", "time (UTC)");
+
+  /** From this width on, the long form has the producer and the time too. */
+  private static final int WIDE_COLUMNS = 110;
 
   private final Session session;
   private final BatchFilter filter;
   private final List<String> names;
   private final List<LogSteps> logs;
   private final List<Neighbourhood.Place> places;
-  private final AlignedBatches aligned;
+  private final Map<OffsetRange, List<MissingMarker>> missing;
+  private final ListedRows.Source source;
   private final Map<Integer, Optional<LogExtent>> extents = new HashMap<>();
   private final Map<Integer, Map<Long, LogEntry>> markersAhead = new HashMap<>();
   private final Set<String> failures = new LinkedHashSet<>();
+  private ListedRows rows;
+  private int most;
   private int listed;
+  private OffsetRange first;
+  private OffsetRange last;
+
+  /** How the rows are printed. */
+  enum Form {
+    SHORT,
+    LONG,
+    JSON
+  }
 
   ReplicaLists(Session session, BatchFilter filter) throws NotHere {
     this.session = session;
@@ -70,44 +90,126 @@ final class ReplicaLists {
                         : new LogSteps(
                             session.view(), each.directory(), session.console()::wantsResults))
             .toList();
-    aligned = new AlignedBatches(logs, filter.offsets(), session.console().interruption());
+    missing =
+        (filter.isOfMarkers() ? MissingMarker.from(session, filter) : List.<MissingMarker>of())
+            .stream().collect(Collectors.groupingBy(MissingMarker::offsets));
+    source =
+        new ListedRows.Source(
+            logs,
+            filter,
+            missing.values().stream()
+                .flatMap(List::stream)
+                .filter(marker -> names.size() > 1 || names.get(0).equals(marker.replica()))
+                .map(MissingMarker::offsets)
+                .toList(),
+            session.console().interruption());
   }
 
-  /** Returns the exit status. */
-  int markers() throws NotHere, IOException {
-    List<MissingMarker> missing = MissingMarker.from(session, filter);
-    NavigableSet<OffsetRange> lost = new TreeSet<>(AlignedBatches.IN_LOG_ORDER);
-    missing.stream()
-        .filter(marker -> names.size() > 1 || names.get(0).equals(marker.replica()))
-        .forEach(marker -> lost.add(marker.offsets()));
-    Predicate<Item.Batch> isMarker =
-        batch -> batch.header().isControl() && !batch.header().isEmpty();
-    List<Neighbourhood.Row> rows = new ArrayList<>();
-    AlignedBatches.Row stored = next(isMarker);
-    while (listed < filter.most() && (stored != null || !lost.isEmpty())) {
-      if (rows.size() == ROWS_OF_TABLE) {
-        show(rows, missing);
-        rows.clear();
-      }
+  int replicaCount() {
+    return logs.size();
+  }
+
+  /** The last rows of a window. */
+  Window lastOf(Window window, int count) {
+    long end =
+        IntStream.range(0, logs.size())
+            .mapToLong(
+                i -> extents.computeIfAbsent(i, this::extent).map(LogExtent::endOffset).orElse(0L))
+            .max()
+            .orElse(0);
+    OffsetSpan span = window.offsets();
+    return source.lastOf(
+        new Window(
+            new OffsetSpan(span.first(), Math.max(span.first(), Math.min(span.last(), end))),
+            window.takes()),
+        count);
+  }
+
+  /** Prints the first rows of a window, and returns the exit status. */
+  int print(Window window, int count, Form form) throws IOException {
+    open(window, count);
+    if (form == Form.JSON) {
+      json();
+    } else if (form == Form.LONG) {
+      copies();
+    } else if (filter.isOfMarkers()) {
+      markers();
+    } else {
+      batches();
+    }
+    return finish(form);
+  }
+
+  /** Goes through the rows that {@link #print} would print. */
+  void pass(Window window, int count) {
+    open(window, count);
+    AlignedBatches.Row row;
+    do {
+      row = next();
+    } while (row != null);
+  }
+
+  /** The rows that were printed or passed; empty if there were none. */
+  Optional<ShownPage> shown(Window window, Form form) {
+    return Optional.ofNullable(first).map(any -> new ShownPage(filter, form, window, first, last));
+  }
+
+  /** Whether there were as many rows as were asked for, so that more may follow. */
+  boolean isFull() {
+    return listed == most;
+  }
+
+  boolean hasReadAll() {
+    return failures.isEmpty() && logs.stream().allMatch(log -> log.damageMet().isEmpty());
+  }
+
+  private void open(Window window, int count) {
+    rows = source.rows(window);
+    most = count;
+  }
+
+  /** Null if there is no more row, or if enough are listed. */
+  private AlignedBatches.Row next() {
+    AlignedBatches.Row row = isFull() || !session.console().wantsResults() ? null : rows.next();
+    if (row != null) {
       listed++;
-      if (stored == null
-          || (!lost.isEmpty()
-              && AlignedBatches.IN_LOG_ORDER.compare(lost.first(), stored.offsets()) < 0)) {
-        rows.add(rowAt(lost.pollFirst()));
-      } else {
-        lost.remove(stored.offsets());
-        rows.add(markerRow(stored));
-        stored = next(isMarker);
+      last = row.offsets();
+      first = first == null ? last : first;
+    }
+    return row;
+  }
+
+  private List<MissingMarker> missingAt(AlignedBatches.Row row) {
+    return missing.getOrDefault(row.offsets(), List.of());
+  }
+
+  private void json() throws IOException {
+    JsonRows lines = new JsonRows(session);
+    for (AlignedBatches.Row row = next(); row != null; row = next()) {
+      for (Map.Entry<Integer, Item.Batch> copy : row.batches().entrySet()) {
+        LogEntry marker =
+            filter.isOfMarkers() && copy.getValue().marker().isPresent()
+                ? marker(copy.getKey(), row.offsets().first())
+                : null;
+        lines.item(names.get(copy.getKey()), marker == null ? copy.getValue() : marker.item());
+      }
+      for (MissingMarker marker : missingAt(row)) {
+        lines.finding(marker.found().get());
       }
     }
-    show(rows, missing);
-    return finish("transaction marker");
   }
 
-  private void show(List<Neighbourhood.Row> rows, List<MissingMarker> missing) throws IOException {
-    if (!rows.isEmpty()) {
-      new EntryView(session)
-          .show(new Neighbourhood(-1, names, rows, List.of(), List.of()), missing);
+  private void markers() throws IOException {
+    AlignedBatches.Row row = next();
+    while (row != null) {
+      List<Neighbourhood.Row> table = new ArrayList<>();
+      List<MissingMarker> lost = new ArrayList<>();
+      do {
+        table.add(row.batches().isEmpty() ? rowAt(row.offsets()) : markerRow(row));
+        lost.addAll(missingAt(row));
+        row = next();
+      } while (row != null && table.size() < ROWS_OF_TABLE);
+      new EntryView(session).show(new Neighbourhood(-1, names, table, List.of(), List.of()), lost);
     }
   }
 
@@ -132,8 +234,7 @@ final class ReplicaLists {
         offset,
         offset,
         cells,
-        row.overlapping().isEmpty()
-            && aligned.likeness(row) != AlignedBatches.Likeness.CONFLICTING);
+        row.overlapping().isEmpty() && rows.likeness(row) != AlignedBatches.Likeness.CONFLICTING);
   }
 
   /** Null if it cannot be read. */
@@ -142,84 +243,144 @@ final class ReplicaLists {
     if (!ahead.containsKey(offset)) {
       ahead.clear();
       logs.get(replica)
-          .markersFrom(offset, Math.min(filter.most(), MARKERS_READ_AT_ONCE))
+          .markersFrom(offset, Math.min(most, MARKERS_READ_AT_ONCE))
           .forEach(entry -> ahead.put(entry.offset(), entry));
     }
     return ahead.get(offset);
   }
 
-  /** Returns the exit status. */
-  int batches() throws IOException {
+  private void batches() throws IOException {
+    tables(
+        "r" + "l".repeat(names.size() + 2),
+        Stream.of(List.of("offsets"), names, ORIGIN).flatMap(List::stream).toList(),
+        (row, cells) ->
+            List.of(
+                Stream.of(
+                        List.of(offsets(row)),
+                        cells,
+                        origin(row.batches().get(row.batches().firstKey())))
+                    .flatMap(List::stream)
+                    .toList()));
+  }
+
+  /** A line for each replica, because each has the batch in another place and size. */
+  private void copies() throws IOException {
+    List<String> headings =
+        new ArrayList<>(
+            List.of(
+                "offsets",
+                "replica",
+                "batch",
+                "segment",
+                "position",
+                "bytes",
+                "codec",
+                "leader epoch"));
+    if (session.columns() >= WIDE_COLUMNS) {
+      headings.addAll(ORIGIN);
+    }
+    tables(
+        "rllrrrlrll".substring(0, headings.size()),
+        headings,
+        (row, cells) ->
+            IntStream.range(0, logs.size())
+                .mapToObj(
+                    i ->
+                        Stream.of(
+                                Stream.of(offsets(row), names.get(i), cells.get(i)),
+                                Stream.ofNullable(row.batches().get(i))
+                                    .flatMap(ReplicaLists::storage),
+                                Collections.nCopies(headings.size(), "").stream())
+                            .flatMap(part -> part)
+                            .limit(headings.size())
+                            .toList())
+                .toList());
+  }
+
+  /**
+   * @param lines makes the lines of a row from the row and from its cell on each replica
+   */
+  private void tables(
+      String alignments,
+      List<String> headings,
+      BiFunction<AlignedBatches.Row, List<String>, List<List<String>>> lines)
+      throws IOException {
     Set<Character> marks = new HashSet<>();
-    AlignedBatches.Row row = next(any -> true);
+    AlignedBatches.Row row = next();
     while (row != null) {
-      Columns table =
-          new Columns(
-              "r" + "l".repeat(names.size() + 2),
-              Stream.of(List.of("offsets"), names, List.of("producer", "time (UTC)"))
-                  .flatMap(List::stream)
-                  .toArray(String[]::new));
+      Columns table = new Columns(alignments, headings.toArray(String[]::new));
+      List<MissingMarker> lost = new ArrayList<>();
       do {
         List<String> cells = cells(row);
         cells.forEach(cell -> marks.add(cell.charAt(0)));
-        table.add(line(row, cells));
-        listed++;
-        row = next(any -> true);
-      } while (row != null && listed % ROWS_OF_TABLE != 0);
+        lines.apply(row, cells).forEach(line -> table.add(line.toArray(String[]::new)));
+        lost.addAll(missingAt(row));
+        row = next();
+      } while (row != null && listed % ROWS_OF_TABLE != 1);
       table.render(page(), 0);
+      for (MissingMarker marker : lost) {
+        page().paragraph(0, marker.sentence());
+      }
     }
     for (String legend : NeighbourhoodText.legend(marks).stream().toList()) {
       page().heading(0, Style.FAINT, legend);
     }
-    return finish("batch");
   }
 
-  /** The next row that is wanted; null if there is none, or if enough are listed. */
-  private AlignedBatches.Row next(Predicate<Item.Batch> isOfKind) {
-    while (listed < filter.most()) {
-      AlignedBatches.Row row = aligned.next();
-      if (row == null
-          || (row.batches().values().stream().anyMatch(isOfKind.and(filter::takes))
-              && (!filter.isOnlyDiffering()
-                  || aligned.likeness(row) != AlignedBatches.Likeness.SAME))) {
-        return row;
-      }
-    }
-    return null;
-  }
-
-  private static String[] line(AlignedBatches.Row row, List<String> cells) {
+  private static String offsets(AlignedBatches.Row row) {
     OffsetRange offsets = row.offsets();
-    RecordBatchHeader header = row.batches().get(row.batches().firstKey()).header();
-    List<String> line = new ArrayList<>(cells);
-    line.add(0, offsets.first() + (offsets.count() == 1 ? "" : "-" + offsets.last()));
-    line.add(
+    return offsets.first() + (offsets.count() == 1 ? "" : "-" + offsets.last());
+  }
+
+  private static List<String> origin(Item.Batch batch) {
+    RecordBatchHeader header = batch.header();
+    return List.of(
         header.producerId() < 0
             ? ""
-            : header.producerId() + (header.isTransactional() ? " txn" : ""));
-    line.add(
+            : header.producerId() + (header.isTransactional() ? " txn" : ""),
         header.maxTimestamp() < 0 ? "" : Times.readable(header.maxTimestamp()).replace(" UTC", ""));
-    return line.toArray(String[]::new);
+  }
+
+  private static Stream<String> storage(Item.Batch batch) {
+    RecordBatchHeader header = batch.header();
+    return Stream.concat(
+        Stream.of(
+            Position.shortened(batch.file().getFileName().toString()),
+            Long.toString(batch.position()),
+            Integer.toString(header.sizeBytes()),
+            Compression.of(header.compressionId()).map(Compression::kafkaName).orElse("?"),
+            header.isLegacy() ? "" : Integer.toString(header.partitionLeaderEpoch())),
+        origin(batch).stream());
   }
 
   private List<String> cells(AlignedBatches.Row row) {
     boolean isSame =
-        aligned.likeness(row) != AlignedBatches.Likeness.CONFLICTING
-            && (row.overlapping().isEmpty() || rowAt(row.offsets()).isSame());
+        row.batches().isEmpty()
+            || (rows.likeness(row) != AlignedBatches.Likeness.CONFLICTING
+                && (row.overlapping().isEmpty() || rowAt(row.offsets()).isSame()));
+    List<String> losers = missingAt(row).stream().map(MissingMarker::replica).toList();
     List<String> cells = new ArrayList<>();
     for (int i = 0; i < logs.size(); i++) {
       cells.add(
           row.batches().containsKey(i)
               ? (isSame ? "" : "X ") + content(row.batches().get(i))
-              : String.valueOf(NeighbourhoodText.mark(cellWithoutBatch(row, i), false)));
+              : losers.contains(names.get(i)) ? "MISSING" : word(cellWithoutBatch(row, i), row));
     }
     return cells;
+  }
+
+  /** At the offset of a lost marker, the other replicas can have its emptied batch. */
+  private static String word(Neighbourhood.Cell cell, AlignedBatches.Row row) {
+    return row.batches().isEmpty() && cell.state() == Neighbourhood.State.PRESENT
+        ? NeighbourhoodText.word(cell.entry().orElseThrow())
+        : String.valueOf(NeighbourhoodText.mark(cell, false));
   }
 
   /** The log is read again only where damage or another batch may lie at the row's offsets. */
   private Neighbourhood.Cell cellWithoutBatch(AlignedBatches.Row row, int replica) {
     LogSteps log = logs.get(replica);
     return row.overlapping().contains(replica)
+            || row.batches().isEmpty()
             || !log.damageMet().isEmpty()
             || !log.failures().isEmpty()
         ? rowAt(row.offsets()).cells().get(replica)
@@ -277,22 +438,18 @@ final class ReplicaLists {
     return new Neighbourhood.Row(offsets.first(), offsets.last(), row.cells(), row.isSame());
   }
 
-  private int finish(String sought) throws IOException {
+  private int finish(Form form) throws IOException {
     for (int i = 0; i < logs.size(); i++) {
       failures.addAll(logs.get(i).failures());
       for (Item damage : logs.get(i).damageMet()) {
-        page().item(0, "! ", names.get(i) + ": " + NeighbourhoodText.damage(damage));
+        if (form == Form.JSON) {
+          new JsonRows(session).item(names.get(i), damage);
+        } else {
+          page().item(0, "! ", names.get(i) + ": " + NeighbourhoodText.damage(damage));
+        }
       }
     }
     session.complainOfUnread(List.copyOf(failures));
-    if (listed == 0
-        && failures.isEmpty()
-        && logs.stream().allMatch(log -> log.damageMet().isEmpty())) {
-      session.say(
-          filter.takesEveryBatch()
-              ? "No replica has a " + sought + " there."
-              : "No " + sought + " there matches these options.");
-    }
     return failures.isEmpty() ? SessionCommand.DONE : SessionCommand.NOT_DONE;
   }
 

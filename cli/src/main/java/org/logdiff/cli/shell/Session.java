@@ -50,6 +50,7 @@ final class Session {
 
   private Runnable clearer = () -> {};
   private Position position;
+  private Optional<ShownPage> page = Optional.empty();
   private Optional<Result<ComparisonReport>> result = Optional.empty();
   private Optional<ReportRecipe> recipe = Optional.empty();
   private GivenInputs comparedInputs = GivenInputs.UNKNOWN;
@@ -193,11 +194,21 @@ final class Session {
 
   void move(Position to) {
     position = to;
+    page = Optional.empty();
+  }
+
+  /** The last page of a list; empty if the user has moved since. */
+  Optional<ShownPage> page() {
+    return page;
+  }
+
+  void turnTo(ShownPage shown) {
+    page = Optional.of(shown);
   }
 
   /** Goes to an entry and remembers that it was seen. */
   void see(HeldReplica replica, LogEntry entry) {
-    position = position.at(entry.offset());
+    move(position.at(entry.offset()));
     record.see(replica, entry);
   }
 
@@ -258,7 +269,7 @@ final class Session {
   void choose(Finding chosen, Position place) {
     finding = Optional.of(chosen);
     placeOfFinding = place;
-    position = place;
+    move(place);
   }
 
   /** That finding, as long as the user has not gone to another partition or offset. */
@@ -325,9 +336,9 @@ final class Session {
   }
 
   /** Runs a command whose output goes to a file. */
-  int writingTo(OutputStream file, IntSupplier command) {
+  int writingTo(OutputStream file, String name, IntSupplier command) {
     Console usual = console;
-    console = usual.into(file);
+    console = usual.into(file, name);
 
     try {
       return redirected(command);

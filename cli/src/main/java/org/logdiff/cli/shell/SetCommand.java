@@ -3,6 +3,7 @@ package org.logdiff.cli.shell;
 import java.util.Arrays;
 import java.util.List;
 import org.logdiff.cli.inspect.Decoder;
+import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -72,7 +73,7 @@ final class SetCommand extends SessionCommand {
   }
 
   private ParameterException notOneOf(String word, List<String> words) {
-    return problem("'" + word + "' is not one of " + String.join(", ", words));
+    return problem(NearMiss.refusal(word, words));
   }
 
   private static String word(boolean isOn) {

@@ -45,7 +45,11 @@ final class ShowCommand extends ShowingCommand {
   @Override
   int run() throws NotHere {
     if (offset == null && what.matches("[0-9]{1,18}")) {
-      if (session().followsFindings() || session().position().partition().isEmpty()) {
+      boolean isFinding =
+          session().followsFindings()
+              && Long.parseLong(what) > 0
+              && Long.parseLong(what) <= session().numbered().size();
+      if (isFinding || session().position().partition().isEmpty()) {
         session().showFindings();
         return runner.run(List.of("finding", what));
       }

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.cli.option.OffsetSpan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -98,6 +99,17 @@ abstract class StepCommand extends ShowingCommand {
         break;
       }
       reached = next;
+    }
+    if (reached.isPresent() && unit.equals("batch") && session().replicas().size() > 1) {
+      long offset = reached.get().entry().offset();
+      session().see(reached.get().replica(), reached.get().entry());
+      BatchFilter all =
+          new BatchFilter(false, Optional.empty(), Optional.empty(), List.of(), false);
+      return new ReplicaLists(session(), all)
+          .print(
+              ListedRows.Window.of(new OffsetSpan(offset, offset)),
+              Integer.MAX_VALUE,
+              ReplicaLists.Form.LONG);
     }
     if (reached.isPresent() && unit.equals("batch")) {
       return ShowCommand.inspect(

@@ -13,9 +13,12 @@ import org.logdiff.cli.output.cleaner.CleanerGrid;
 import org.logdiff.cli.output.cleaner.CleanerGridText;
 import org.logdiff.cli.output.text.FindingSection;
 import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
 
 /** Why an offset is there or is gone, replica by replica. */
 public final class WhyText {
+  private static final int FEW = 3;
+
   private final Page page;
 
   public WhyText(Appendable out, Paint paint, Printable printable) {
@@ -48,13 +51,23 @@ public final class WhyText {
     if (findings.isEmpty()) {
       page.paragraph(2, "found nothing about offset " + offset + ".");
     }
-    for (Numbered numbered : findings) {
+    // A lost tombstone can have been at any of thousands of offsets.
+    List<Numbered> naming =
+        findings.stream().filter(each -> Comparisons.names(each.finding(), offset)).toList();
+    List<Numbered> listed = naming.isEmpty() ? findings.stream().limit(FEW).toList() : naming;
+    for (Numbered numbered : listed) {
       page.item(
           2,
           "finding " + numbered.number() + ": ",
           FindingSection.title(numbered.finding())
               + ": "
               + FindingCertainty.summaryOf(numbered.finding()));
+    }
+    if (listed.size() < findings.size()) {
+      page.paragraph(
+          2,
+          Phrases.count(findings.size() - listed.size(), "more finding has", "more findings have")
+              + " a range that includes this offset. 'findings' lists them.");
     }
   }
 }

@@ -97,6 +97,7 @@ class ShellCompleterTest {
   void fromAPartitionBothItsFilesAndOtherPartitionsAreOffered() {
     runner.line("cd foo-0");
     String offered = completions("cd kafka2/");
+    assertEquals("foo-0", completions("cd fo"));
     assertTrue(offered.contains("kafka2/foo-0"), offered);
     assertTrue(offered.contains("kafka2/00000000000000000000.log"), offered);
   }

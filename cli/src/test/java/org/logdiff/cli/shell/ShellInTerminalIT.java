@@ -2,6 +2,7 @@ package org.logdiff.cli.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -90,6 +91,18 @@ class ShellInTerminalIT {
     }
     assertEquals(
         NOTE, new ObjectMapper().readTree(file.toFile()).at("/session/notes/0/text").asText());
+  }
+
+  @Test
+  void theListsTurnTheirPagesWithin80Columns() throws IOException {
+    try (Tmux tmux = shell(SAMPLE, 80, 24, "")) {
+      String first = shown(tmux, "cd kafka2/foo-0; batches 2 --long");
+      assertTrue(first.contains("position bytes codec leader epoch"), first);
+      assertNotEquals(first, shown(tmux, "batches 2 --long"));
+      assertEquals(
+          first.replaceFirst("Repeat.*", ""),
+          shown(tmux, "batches 2 --long --back").replaceFirst("Repeat.*", ""));
+    }
   }
 
   @Test

@@ -24,6 +24,8 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 
@@ -72,6 +74,46 @@ class WholeAnswersTest {
     says(Files.readString(file), "Consumers get");
     run("findings > " + file);
     assertTrue(Files.readAllLines(file).size() > differing.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"foo-0, ''", "foo-0, --differing", "foo-0, --offsets 100..700", "kafka1, ''"})
+  void thePagesHaveEveryRowOnceInBothDirections(String place, String options) {
+    String cd = "cd " + place + "; ";
+    List<Long> all = bases(run(cd + "batches " + options));
+    int rows = 37;
+    int pages = all.size() / rows + 2;
+    String command = "batches " + rows + " " + options;
+    assertEquals(all, bases(run(cd + (command + ";").repeat(pages))));
+    List<Long> expected = new ArrayList<>();
+    for (int end = all.size(); end > 0; end -= rows) {
+      expected.addAll(all.subList(Math.max(0, end - rows), end));
+    }
+    assertEquals(expected, bases(run(cd + (command + " --back;").repeat(pages))));
+  }
+
+  @Test
+  void aPageFollowsThePreviousOneUntilTheUserMovesOrAsksForOtherRows() {
+    assertEquals(
+        List.of(0L, 3L, 6L, 9L, 0L, 3L, 6L, 9L),
+        bases(run("batches 2; batches 2; batches 2 --back; batches 2")));
+    String goTo = "goto 31 > /dev/null; ";
+    assertEquals(List.of(30L, 30L), bases(run((goTo + "batches 1;").repeat(2))));
+    assertEquals(List.of(24L, 27L, 30L), bases(run(goTo + "batches 2 --back; batches 1")));
+    assertEquals(List.of(0L, 3L, 0L), bases(run("batches 1; batches 1; batches 1 --kind data")));
+    assertEquals(List.of(0L, 3L, 3L, 3L), bases(run("batches 1; batches 1; batches 1 --long")));
+    assertEquals(1 + BATCHES, bases(run("batches 1; batches > /dev/null; batches")).size());
+  }
+
+  @Test
+  void inspectMarksTheRecordsBelowTheLogStart() throws IOException {
+    assertFalse(run("cd kafka2; inspect --limit 6").contains("log start"));
+    Files.writeString(cluster.resolve("kafka2/log-start-offset-checkpoint"), "0\n1\nfoo 0 4\n");
+    String table = run("cd kafka2; inspect --limit 6");
+    assertTrue(table.matches("(?s).*log start offset is 4.* 3\\* .* 4  .*"), table);
+    says(run("cd kafka2; inspect --json -"), "log start offset is 4");
+    says(run("cd kafka2; inspect --long --limit 1"), "log start offset is 4");
+    assertFalse(run("cd kafka2; inspect --offsets 6..").contains("log start"));
   }
 
   @Test
@@ -146,8 +188,8 @@ class WholeAnswersTest {
             "did you mean foo-0",
             "batches | grep 1",
             "only at the prompt",
-            "markers --json -",
-            "for JSON")
+            "plan",
+            "diff --plan")
         .forEach((typed, hint) -> says(run(typed), hint));
   }
 

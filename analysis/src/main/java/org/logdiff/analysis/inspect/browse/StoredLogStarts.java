@@ -12,16 +12,26 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Finds the log start offset of a segment's partition, and reads each checkpoint once. */
-final class StoredLogStarts {
+public final class StoredLogStarts {
   private final EvidenceView view;
   private final Map<Path, Optional<OffsetCheckpoint>> checkpoints = new HashMap<>();
+  private Path lastSegment;
+  private OptionalLong ofLastSegment;
 
-  StoredLogStarts(EvidenceView view) {
+  public StoredLogStarts(EvidenceView view) {
     this.view = view;
   }
 
   /** Empty if no checkpoint beside the partition's directory has an entry for it. */
-  OptionalLong ofSegment(Path segment) {
+  public OptionalLong ofSegment(Path segment) {
+    if (!segment.equals(lastSegment)) {
+      lastSegment = segment;
+      ofLastSegment = lookUp(segment);
+    }
+    return ofLastSegment;
+  }
+
+  private OptionalLong lookUp(Path segment) {
     Path directory = segment.toAbsolutePath().normalize().getParent();
     return TopicPartition.parse(String.valueOf(directory.getFileName()))
         .map(

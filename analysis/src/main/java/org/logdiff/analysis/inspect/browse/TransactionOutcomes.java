@@ -86,7 +86,7 @@ public final class TransactionOutcomes {
     this.mostMarkers = mostMarkers;
   }
 
-  EvidenceView view() {
+  public EvidenceView view() {
     return view;
   }
 

@@ -86,7 +86,7 @@ public record CleanerGrid(
         table.partition() + ": what each broker's cleaner has removed, and will remove",
         labelled("record", table.columns().stream().map(Column::replica)),
         blocks,
-        notes(table));
+        notes(keys.isAtPrompt(), table));
   }
 
   /** An asked offset that the row of a lost record covers needs no second, vaguer row. */
@@ -135,7 +135,7 @@ public record CleanerGrid(
     boolean isAllHidden = examples.stream().allMatch(key -> keys.hides(key.bytes()));
     return (names.size() == 1 ? "Key: " : "Keys: ")
         + Words.and(names)
-        + (isAllHidden ? " (-k shows keys)." : ".");
+        + (isAllHidden ? keys.howToShow("keys") + "." : ".");
   }
 
   private static List<String> labelled(String label, Stream<String> cells) {
@@ -208,7 +208,7 @@ public record CleanerGrid(
         .toList();
   }
 
-  private static List<String> notes(CleanerTable table) {
+  private static List<String> notes(boolean isAtPrompt, CleanerTable table) {
     List<Row> rows = table.sections().stream().flatMap(section -> section.rows().stream()).toList();
     List<Fate> fates =
         rows.stream().flatMap(row -> row.cells().stream()).map(Ruling::fate).toList();
@@ -233,7 +233,9 @@ public record CleanerGrid(
     }
     if (table.hasMoreLosses() || table.sections().stream().anyMatch(Section::hasMoreRecords)) {
       notes.add(
-          "These rows are examples. logdiff clean lists more with --records and --limit, and shows any one with --key KEY or --explain OFFSET.");
+          "These rows are examples. "
+              + (isAtPrompt ? "'clean'" : "logdiff clean")
+              + " lists more with --records and --limit, and shows any one with --key KEY or --explain OFFSET.");
     }
     List<String> assumed =
         table.columns().stream()
@@ -241,7 +243,12 @@ public record CleanerGrid(
             .distinct()
             .toList();
     if (!assumed.isEmpty()) {
-      notes.add("The files do not confirm " + Words.and(assumed) + "; --config gives settings.");
+      notes.add(
+          "The files do not confirm "
+              + Words.and(assumed)
+              + (isAtPrompt
+                  ? "; 'clean --config FILE' takes settings."
+                  : "; --config gives settings."));
     }
     List<String> incomplete =
         table.columns().stream()

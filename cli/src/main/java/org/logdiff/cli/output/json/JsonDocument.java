@@ -19,7 +19,9 @@ import org.logdiff.cli.console.Utf8Writer;
 
 /** How a document is written. All ASCII, the rest escaped, so that it is safe to look at. */
 public final class JsonDocument {
-  private static final ObjectWriter WRITER = newWriter();
+  private static final JsonMapper MAPPER = newMapper();
+  private static final ObjectWriter WRITER =
+      MAPPER.writer(new DefaultPrettyPrinter().withObjectIndenter(new Indentation()));
 
   private JsonDocument() {}
 
@@ -37,11 +39,17 @@ public final class JsonDocument {
     out.write('\n');
   }
 
+  /** As {@link #write}, on one line. */
+  public static void writeLine(Object document, BrokerNames names, Writer out) throws IOException {
+    out.write(MAPPER.writer().withAttribute(BrokerNames.class, names).writeValueAsString(document));
+    out.write('\n');
+  }
+
   static String lineBreak(int level) {
     return "\n" + "  ".repeat(level);
   }
 
-  private static ObjectWriter newWriter() {
+  private static JsonMapper newMapper() {
     JsonMapper mapper =
         JsonMapper.builder()
             .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
@@ -50,7 +58,7 @@ public final class JsonDocument {
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .build();
     mapper.getFactory().setCharacterEscapes(new EscapeDelete());
-    return mapper.writer(new DefaultPrettyPrinter().withObjectIndenter(new Indentation()));
+    return mapper;
   }
 
   /** Two blanks for each level. A third of a large document is these, so they are encoded once. */

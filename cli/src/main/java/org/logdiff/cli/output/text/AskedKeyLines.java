@@ -84,7 +84,7 @@ public final class AskedKeyLines {
                             + (byTopic.size() == 1 ? " in topic " : " in ")
                             + each.getKey())
                 .collect(Collectors.joining("; "))
-            + (isHidden ? " (-k shows the " + (asked.size() == 1 ? "key)" : "keys)") : ""));
+            + (isHidden ? keys.howToShow(asked.size() == 1 ? "the key" : "the keys") : ""));
   }
 
   private String rewritten(Action action) {
@@ -100,7 +100,7 @@ public final class AskedKeyLines {
             : (sure.isEmpty() ? "" : ". ")
                 + "Only if the replica with the old value had been the leader, which the files leave open: "
                 + unsure)
-        + (isHidden ? " (-k shows the keys)" : "");
+        + (isHidden ? keys.howToShow("the keys") : "");
   }
 
   private String rewritten(Action action, Function<Downstream.Rewritten, List<KeyEvidence>> which) {
@@ -124,7 +124,7 @@ public final class AskedKeyLines {
       shown.add(all.size() - shown.size() + " more in --plan");
     }
     return Words.and(shown)
-        + (all.stream().anyMatch(keys::hidesNames) ? " (-k shows the names)" : "");
+        + (all.stream().anyMatch(keys::hidesNames) ? keys.howToShow("the names") : "");
   }
 
   /** Whole, because somebody has to look the key up. */

@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.cli.console.GivenInputs;
@@ -128,10 +129,21 @@ public final class Page {
     }
   }
 
+  /** See {@link Printable#keySwitch}. */
+  public String keySwitch(String option) {
+    return printable.keySwitch(option);
+  }
+
   /** A sentence that ends with a colon, and below it the command that it offers. */
   public void offer(int indent, String sentence, Command command) throws IOException {
     paragraph(indent, sentence);
-    command(indent + 2, command);
+    Optional<String> typed =
+        printable.prompt().flatMap(prompt -> prompt.typed(command, printable.inputs()));
+    if (typed.isPresent()) {
+      emit(" ".repeat(indent + 2) + printable.text(typed.get()));
+    } else {
+      command(indent + 2, command);
+    }
   }
 
   /** A line that has been laid out to fit. */
