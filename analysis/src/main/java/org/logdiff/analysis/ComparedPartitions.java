@@ -9,9 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.EachMarker;
+import org.logdiff.analysis.assess.FaultyPart;
+import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.health.LostMarker;
@@ -59,6 +63,7 @@ final class ComparedPartitions {
           .map(PartitionResult::assessment)
           .ifPresent(each -> assessments.put(each.partition(), each));
     }
+    assessments.values().forEach(this::noteFaultyIndexes);
     for (String partition : partitions) {
       if (Optional.ofNullable(assessments.get(partition))
           .filter(each -> each.facts().verdict() != Verdict.UNDETERMINED)
@@ -71,6 +76,23 @@ final class ComparedPartitions {
                 false));
       }
     }
+  }
+
+  /** The outcomes of transactions are those of the markers, and consumers go by the index. */
+  private void noteFaultyIndexes(Assessment partition) {
+    partition.findings().stream()
+        .filter(each -> KindTable.faultyPartOf(each) == FaultyPart.INDEX)
+        .filter(each -> FindingCertainty.of(each) == FindingCertainty.PROVEN)
+        .map(Finding::replica)
+        .distinct()
+        .forEach(
+            replica ->
+                notes.add(
+                    new NotExamined(
+                        replica,
+                        "what consumers of " + Shown.partition(partition.partition()) + " get",
+                        "the replica's transaction index contradicts its markers, so it may serve aborted records; run logdiff on the log dirs of all brokers for the repair",
+                        true)));
   }
 
   /** By the names of the partitions that were compared. */

@@ -232,7 +232,10 @@ public final class KeyHistoryRenderer {
                         && each.hasRecordIn(version.producerId(), new OffsetRange(offset, offset)));
     return version.outcome() == Explained.Outcome.NONE
         ? kind
-        : kind + ", " + Phrases.name(version.outcome()) + (lacksMarker ? "*" : "");
+        : kind
+            + ", "
+            + Phrases.name(version.outcome())
+            + (version.contradictsMarker() ? " by its .txnindex" : lacksMarker ? "*" : "");
   }
 
   private static String valueName(KeyHistory history, Version version) {

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.survey;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,19 +25,23 @@ import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
  * One replica of a partition, read.
  *
  * @param endedAhead see {@link PartitionImage#endedAhead}
+ * @param lacksIndexEntry whether an ABORT with data has no entry in the transaction index
  */
 record ReadReplica(
     ReplicaSource source,
     Broker broker,
     ReplicaFacts facts,
     FollowerLag.End end,
-    Set<Long> endedAhead) {
+    Set<Long> endedAhead,
+    boolean lacksIndexEntry) {
 
   /**
    * @param notes takes what was not examined
@@ -87,7 +92,8 @@ record ReadReplica(
                 new Broker(source.name(), replica.nodeId().orElse(null)),
                 facts,
                 FollowerLag.End.of(replica),
-                endedAhead(replica, facts, partition)));
+                endedAhead(replica, facts, partition),
+                lacksIndexEntry(replica, facts)));
       }
     } catch (IOException e) {
       failures.add(Shown.path(source.directory()) + ": " + Unreadable.why(e));
@@ -96,7 +102,26 @@ record ReadReplica(
   }
 
   ReadReplica onlyOpen(LeaderHistory history) {
-    return new ReadReplica(source, broker, facts.onlyOpen(history), end, endedAhead);
+    return new ReadReplica(
+        source, broker, facts.onlyOpen(history), end, endedAhead, lacksIndexEntry);
+  }
+
+  /** Only a reason to compare: the comparison knows what excuses a missing entry. */
+  private static boolean lacksIndexEntry(Replica replica, ReplicaFacts facts) throws IOException {
+    Set<Long> markers = new HashSet<>();
+    facts.aborted().forEach(each -> markers.add(each.marker().offset()));
+    Optional<PartitionDirectory> listing =
+        markers.isEmpty()
+            ? Optional.empty()
+            : PartitionDirectory.list(replica.view(), replica.directory());
+    for (SegmentFiles segment : listing.map(PartitionDirectory::segments).orElse(List.of())) {
+      if (segment.transactionIndex().isPresent()) {
+        PartitionDirectory.readTransactionIndex(replica.view(), segment.transactionIndex().get())
+            .value()
+            .ifPresent(index -> index.entries().forEach(each -> markers.remove(each.lastOffset())));
+      }
+    }
+    return !markers.isEmpty();
   }
 
   /** A replica may have missed the marker in a gap, whatever a longer log has later. */

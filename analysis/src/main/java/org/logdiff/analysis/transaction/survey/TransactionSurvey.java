@@ -160,7 +160,10 @@ public final class TransactionSurvey {
     return !open.isEmpty();
   }
 
-  /** The partitions whose comparison may find a lost marker; for open transactions, only theirs. */
+  /**
+   * The partitions whose comparison may find a lost marker or index entry; for open transactions,
+   * only theirs.
+   */
   public List<String> worthComparing() {
     return jobs.stream()
         .filter(job -> job.read.replicas().size() > 1)
@@ -169,6 +172,11 @@ public final class TransactionSurvey {
                 job.read.replicas().stream()
                         .map(ReadReplica::facts)
                         .anyMatch(ReplicaFacts::mayLackMarker)
+                    || job.read.replicas().stream()
+                            .map(ReadReplica::lacksIndexEntry)
+                            .distinct()
+                            .count()
+                        > 1
                     || (job.hasOpen()
                         && job.read.replicas().stream()
                             .anyMatch(each -> each.facts().open().isEmpty())))

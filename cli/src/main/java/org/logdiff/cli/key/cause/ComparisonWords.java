@@ -65,7 +65,8 @@ public final class ComparisonWords {
                     + Shown.partition(history.partition())
                     + " serves this key as committed, but the replicas differ on its transaction.");
     addTo(answer, history, partition, keys);
-    return Optional.of(answer).filter(any -> !answer.details().isEmpty());
+    return Optional.of(answer)
+        .filter(any -> !answer.details().isEmpty() || !answer.advice().isEmpty());
   }
 
   /** Leaves the answer as it is if no finding of the comparison concerns this key. */
@@ -95,6 +96,40 @@ public final class ComparisonWords {
       }
     }
     addLossesOnSome(answer, history, partition, keys);
+    addIndexTo(answer, history);
+  }
+
+  /** The answer so far goes by the markers, but consumers go by the leader's transaction index. */
+  private static void addIndexTo(Answer answer, KeyHistory history) {
+    for (KeyHistory.OnReplica replica : history.replicas()) {
+      Optional<KeyHistory.Version> found =
+          Stream.concat(replica.latest().stream(), replica.versions().stream())
+              .filter(KeyHistory.Version::contradictsMarker)
+              .max(Comparator.comparingLong(KeyHistory.Version::offset));
+      if (found.isEmpty()) {
+        continue;
+      }
+      String sentence =
+          "%s %s %s at offset %d of %s, because its transaction index contradicts its marker."
+              .formatted(
+                  replica.name(),
+                  found.get().outcome() == Explained.Outcome.COMMITTED
+                      ? "serves the aborted"
+                      : "hides the committed",
+                  found.get().value().isPresent() ? "value" : "tombstone",
+                  found.get().offset(),
+                  Shown.partition(history.partition()));
+      if (history.endsAlike() || differs(answer)) {
+        answer.detail(sentence);
+      } else {
+        answer.replaceBy(
+            Names.hyphenated(KeyCause.REPLICAS_DIFFER),
+            "What consumers get depends on the leader: " + sentence);
+      }
+      if (!history.endsAlike()) {
+        adviseOnlyPlan(answer, history.partition());
+      }
+    }
   }
 
   /**
@@ -142,6 +177,7 @@ public final class ComparisonWords {
       answer.detail(
           "These are the outcomes that the brokers serve. Only the comparison of the replicas shows whether a lost marker has made one wrong.");
     }
+    addIndexTo(answer, history);
   }
 
   /** The latest first. */

@@ -23,6 +23,8 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
    *
    * @param value empty for a tombstone
    * @param outcome of its transaction, as this replica serves it
+   * @param contradictsMarker whether the replica's transaction index gives it another outcome than
+   *     its marker
    * @param headers which may name the schemas of the key and the value
    */
   public record Version(
@@ -31,6 +33,7 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
       long producerId,
       Optional<Bytes> value,
       Explained.Outcome outcome,
+      boolean contradictsMarker,
       List<RecordHeader> headers) {}
 
   /**

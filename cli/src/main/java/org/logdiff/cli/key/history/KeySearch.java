@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
@@ -64,7 +64,14 @@ public record KeySearch(
       int limit,
       BrokerNames names) {
     HeldReplicas held = HeldReplicas.of(view, brokers, names);
-    return of(view, held, selection::takes, key, limit, failures(held, selection));
+    return of(
+        view,
+        new ServedOutcomes(view, brokers, names),
+        held,
+        selection::takes,
+        key,
+        limit,
+        failures(held, selection));
   }
 
   /** Only counts the selected replicas, and says which partitions are missing. */
@@ -96,7 +103,14 @@ public record KeySearch(
       int limit,
       BrokerNames names) {
     HeldReplicas held = HeldReplicas.of(view, brokers, names);
-    return of(view, held, isWanted, key, limit, held.failures());
+    return of(
+        view,
+        new ServedOutcomes(view, brokers, names),
+        held,
+        isWanted,
+        key,
+        limit,
+        held.failures());
   }
 
   /** The searches of several parts as one, in the order of the partitions. */
@@ -114,6 +128,7 @@ public record KeySearch(
 
   private static KeySearch of(
       EvidenceView view,
+      ServedOutcomes served,
       HeldReplicas held,
       Predicate<TopicPartition> isWanted,
       KeyFilter key,
@@ -130,7 +145,8 @@ public record KeySearch(
     Set<String> gaps = new LinkedHashSet<>();
     List<KeyHistory> histories = new ArrayList<>();
     partitions.forEach(
-        (name, replicas) -> histories.addAll(histories(view, name, replicas, key, limit, gaps)));
+        (name, replicas) ->
+            histories.addAll(histories(view, served, name, replicas, key, limit, gaps)));
     return new KeySearch(
         histories,
         partitions.values().stream().mapToInt(List::size).sum(),
@@ -140,6 +156,7 @@ public record KeySearch(
 
   private static List<KeyHistory> histories(
       EvidenceView view,
+      ServedOutcomes served,
       String partition,
       List<HeldReplica> replicas,
       KeyFilter filter,
@@ -155,15 +172,15 @@ public record KeySearch(
       LogExtent extent = extent(view, replica, gaps);
       Map<Bytes, Versions> own = new HashMap<>();
       LeaderEpochs epochs = leaderEpochs(view, replica);
-      Consumer<Item.LogRecord> keep =
-          record -> {
+      BiConsumer<Item.LogRecord, Explained.Outcome> keep =
+          (record, outcome) -> {
             Bytes key = record.record().key().orElseThrow();
             if (record.record().offset() < extent.startOffset()) {
               return; // deleted, though its segment is still there
             }
             if (keys.size() < MOST_KEYS || keys.contains(key)) {
               keys.add(key);
-              own.computeIfAbsent(key, any -> new Versions(limit)).add(record, epochs);
+              own.computeIfAbsent(key, any -> new Versions(limit)).add(record, outcome, epochs);
             } else {
               gaps.add(
                   Shown.partition(partition)
@@ -172,10 +189,16 @@ public record KeySearch(
                       + " keys match; only the first are shown");
             }
           };
-      ReplicaRecords.read(view, replica.directory(), selection, false, keep, gaps);
+      ReplicaRecords.read(
+          view,
+          replica.directory(),
+          selection,
+          false,
+          record -> keep.accept(record, Explained.Outcome.NONE),
+          gaps);
       if (own.values().stream().anyMatch(versions -> versions.isTransactional)) {
         own.clear();
-        ReplicaRecords.read(view, replica.directory(), selection, true, keep, gaps);
+        served.read(replica, selection, keep, gaps);
       }
       found.add(own);
       extents.add(extent);
@@ -270,9 +293,7 @@ public record KeySearch(
       this.limit = limit;
     }
 
-    void add(Item.LogRecord found, LeaderEpochs epochs) {
-      Explained.Outcome outcome =
-          found.explained().map(Explained::outcome).orElse(Explained.Outcome.NONE);
+    void add(Item.LogRecord found, Explained.Outcome outcome, LeaderEpochs epochs) {
       KeyHistory.Version version =
           new KeyHistory.Version(
               found.record().offset(),
@@ -280,6 +301,7 @@ public record KeySearch(
               found.batch().producerId(),
               found.record().value(),
               outcome,
+              found.explained().filter(byMarker -> byMarker.outcome() != outcome).isPresent(),
               found.record().headers());
       count++;
       isTransactional |= found.batch().isTransactional();
