@@ -70,7 +70,11 @@ public final class PlanSection {
     if (lines.isEmpty()) {
       return;
     }
-    page.blank();
+    Optional<String> beforeStart = PlanWords.beforeAnyStart(plan);
+    // A full screen makes room for that sentence, and the heading stands out without a blank line.
+    if (beforeStart.isEmpty() || !room.isTight()) {
+      page.blank();
+    }
     page.heading(
         INDENT,
         Style.STRONG,
@@ -80,7 +84,6 @@ public final class PlanSection {
     if (isFull) {
       preface(plan, detail, !contingencies.isEmpty());
     }
-    Optional<String> beforeStart = PlanWords.beforeAnyStart(plan);
     if (beforeStart.isPresent()) {
       page.paragraph(INDENT, beforeStart.get());
     }
