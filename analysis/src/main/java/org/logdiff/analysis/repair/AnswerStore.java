@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * What the runs on one saved file remember. Each column has a byte for each saved key. Release
- * 0.6.0 stored only the first column, and a later one all but the reversals.
+ * 0.6.0 stored only the first column, and later ones all before the reversals, or up to them.
  */
 public final class AnswerStore {
   /** A byte is 0 without a decision, and otherwise {@link Decision#valueIndex} plus this. */
@@ -15,7 +15,8 @@ public final class AnswerStore {
   private static final int RELEASED = 1;
   private static final int MARKS = 2;
   private static final int REVERSALS = 4;
-  private static final int COLUMNS = 5;
+  private static final int SERVED_BEFORE = 5;
+  private static final int COLUMNS = 6;
 
   /** The ordinals are stored as bits. Released stores may have the bit after the last one set. */
   enum Mark {
@@ -51,6 +52,7 @@ public final class AnswerStore {
   public static boolean fits(int size, byte[] stored) {
     return stored.length == size
         || stored.length == REVERSALS * size
+        || stored.length == SERVED_BEFORE * size
         || stored.length == COLUMNS * size;
   }
 
@@ -72,6 +74,11 @@ public final class AnswerStore {
     return get(RELEASED, key);
   }
 
+  /** What the leader served when the key first passed the gate; empty if that is not known. */
+  Optional<Decision> servedBefore(SavedKey key) {
+    return get(SERVED_BEFORE, key);
+  }
+
   /** Whether another decision was the last to pass the gate. */
   boolean isReversedBy(SavedKey key, Decision decision) {
     return !released(key).orElse(decision).equals(decision);
@@ -82,7 +89,10 @@ public final class AnswerStore {
     return (byte) (bytes[REVERSALS * size + key.number()] + (isReversedBy(key, decision) ? 1 : 0));
   }
 
-  void release(SavedKey key, Decision decision) {
+  void release(SavedKey key, Decision decision, Optional<Decision> served) {
+    if (released(key).isEmpty() && served.isPresent()) {
+      bytes[SERVED_BEFORE * size + key.number()] = (byte) (served.get().valueIndex() + BIAS);
+    }
     bytes[REVERSALS * size + key.number()] = reversalsWith(key, decision);
     bytes[RELEASED * size + key.number()] = (byte) (decision.valueIndex() + BIAS);
   }

@@ -10,7 +10,7 @@ import org.logdiff.analysis.repair.Ruling.Ground;
 /**
  * Weighs the comparison, the tables and the lists. An inference only proposes, and a contradiction
  * leaves the key undecided. Only a row of a table settles a contradiction, because it is about that
- * one key.
+ * one key. The operator's statement about the past is no proof, so any answer overrules it.
  */
 public final class Decisions {
   private final SavedKeys saved;
@@ -56,14 +56,21 @@ public final class Decisions {
         return Ruling.undecided(Ground.LIST_AGAINST_TABLE);
       }
       return chosen
-          .map(
-              each ->
-                  Ruling.of(each, store.has(key, Mark.PUT_BACK) ? Ground.PUT_BACK : Ground.TABLE))
+          .map(each -> Ruling.of(each, isPutBack(key) ? Ground.PUT_BACK : Ground.TABLE))
           .orElseGet(
               () -> Ruling.undecided(hasChoice(key) ? Ground.SEVERAL_VALUES : Ground.OUTDATED));
     }
     Ruling compared = ofComparison(key);
-    if (compared.decision().filter(each -> contradictsList(key, each.deletes())).isPresent()) {
+    boolean isStated = compared.ground() == Ground.STATEMENT;
+    if (isStated && store.has(key, Mark.UNLISTED)) {
+      return Ruling.of(Decision.DELETE, Ground.LIST);
+    } else if (compared
+        .decision()
+        .filter(each -> contradictsList(key, each.deletes()))
+        .isPresent()) {
+      if (isStated) {
+        return ofListed(key);
+      }
       return Ruling.undecided(
           isUnprovenDeletion(key, compared) ? Ground.OUTDATED : Ground.LIST_AGAINST_COMPARISON);
     } else if (compared.ground() != Ground.NO_ANSWER
@@ -125,15 +132,24 @@ public final class Decisions {
   }
 
   /** A list shows that a key exists, and not its value. A cleaner only removes a replaced value. */
-  private static Ruling ofListed(SavedKey key) {
+  private Ruling ofListed(SavedKey key) {
     if (key.values().size() != 1) {
       return Ruling.undecided(Ground.SEVERAL_VALUES);
     }
     boolean isGoneElsewhere =
         key.versions().stream().anyMatch(each -> each.offset() == SavedKey.NONE);
-    return key.values().get(0).isOutdated().orElse(isGoneElsewhere)
+    return key.values().get(0).isOutdated().orElse(isGoneElsewhere) && !wasRemovedByStatement(key)
         ? Ruling.undecided(Ground.OUTDATED)
         : Ruling.of(new Decision(0), Ground.LIST);
+  }
+
+  /**
+   * An answer that such a key exists refutes the statement, and with it the trust in the replica
+   * that lacked the value. It takes the repair back, even if the value seemed outdated.
+   */
+  private boolean wasRemovedByStatement(SavedKey key) {
+    return store.has(key, Mark.REMOVED)
+        && ofComparison(key).equals(Ruling.of(Decision.DELETE, Ground.STATEMENT));
   }
 
   /** The plan and the saved file come from two comparisons, and each may have a proof. */
@@ -182,12 +198,14 @@ public final class Decisions {
    * @param namesValue whether the row chooses a value by its offset
    */
   void takeRow(SavedKey key, Decision decision, boolean namesValue, Standing standing) {
+    boolean isChosen = store.chosen(key).equals(Optional.of(decision));
     boolean onlyExists =
         !namesValue
             && decision.isOutdated(key)
-            && !store.chosen(key).equals(Optional.of(decision))
+            && !isChosen
+            && !wasRemovedByStatement(key)
             && !ofComparison(key).decision().equals(Optional.of(decision));
-    choose(key, onlyExists ? Optional.empty() : Optional.of(decision), false);
+    choose(key, onlyExists ? Optional.empty() : Optional.of(decision), isChosen && isPutBack(key));
     store.set(key, Mark.TABLE_IS_CHECKED, standing == Standing.CHECKED);
     store.set(key, Mark.TABLE_IS_UNCHECKED, standing == Standing.UNCHECKED);
   }
@@ -203,6 +221,10 @@ public final class Decisions {
     choose(key, Optional.of(decision), true);
   }
 
+  public boolean isPutBack(SavedKey key) {
+    return store.has(key, Mark.PUT_BACK);
+  }
+
   private void choose(SavedKey key, Optional<Decision> decision, boolean isPutBack) {
     store.choose(key, decision);
     if (decision.filter(Decision::deletes).isEmpty()) {
@@ -215,11 +237,15 @@ public final class Decisions {
   }
 
   /**
-   * Takes what a list says, which replaces only what earlier lists said.
+   * Takes what a list says, which replaces what earlier lists said, and overrules a put-back.
    *
    * @param isListed empty if the list leaves that open
    */
   void takeListed(SavedKey key, Optional<Boolean> isListed, Standing standing) {
+    if (isPutBack(key) && isListed.equals(store.chosen(key).map(Decision::deletes))) {
+      store.choose(key, Optional.empty());
+      store.set(key, Mark.PUT_BACK, false);
+    }
     if (isListed.orElse(false)) {
       store.set(key, Mark.ONCE_KEPT, true);
     }

@@ -118,7 +118,7 @@ public final class Gate {
             store.set(change.key(), Mark.WRITTEN, true);
           }
           if (change.means() == Means.WRITE || change.means() == Means.REBUILD) {
-            change.ruling().decision().ifPresent(decision -> remember(change.key(), decision));
+            change.ruling().decision().ifPresent(decision -> remember(change, decision));
           }
         });
   }
@@ -144,8 +144,9 @@ public final class Gate {
     return canFetch ? Clearance.NOT_SAVED : Clearance.COPIED_BY_HAND;
   }
 
-  private void remember(SavedKey key, Decision decision) {
-    store.release(key, decision);
+  private void remember(KeyChange change, Decision decision) {
+    SavedKey key = change.key();
+    store.release(key, decision, change.today());
     store.set(key, Mark.REMOVED, decision.deletes() || store.has(key, Mark.REMOVED));
   }
 
@@ -222,7 +223,12 @@ public final class Gate {
     }
     Optional<Decision> proposal = decisions.proposal(key);
     if (ruling.isOfOwners() && proposal.isPresent() && !proposal.get().equals(decision)) {
+      if (decisions.ofComparison(key).ground() == Ground.STATEMENT) {
+        return Concern.AGAINST_STATEMENT;
+      }
       return decisions.isProven(key) ? Concern.AGAINST_PROOF : Concern.AGAINST_PROPOSAL;
+    } else if (ruling.ground() == Ground.PUT_BACK && decision.deletes()) {
+      return Concern.UNDO_DELETES;
     } else if (ruling.isOfOwners()
         && (store.isReversedBy(key, decision)
             || (decision.deletes() && store.has(key, Mark.ONCE_KEPT)))) {

@@ -33,7 +33,9 @@ public record KeyChange(
   public enum Concern {
     MAY_BE_DELETED_SINCE,
     BELOW_LOG_START,
+    UNDO_DELETES,
     AGAINST_PROOF,
+    AGAINST_STATEMENT,
     AGAINST_PROPOSAL,
     AGAINST_EARLIER_CHANGE,
     /** Kafka's default partitioner would send the topic's keys to other partitions today. */

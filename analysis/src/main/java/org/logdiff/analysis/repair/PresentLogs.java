@@ -13,10 +13,12 @@ import org.logdiff.analysis.inspect.Item;
 /** What fresh copies show of the saved keys. It ties a change to the logs as they are today. */
 public final class PresentLogs {
   private final long[] sinceOffsets;
+  private final long[] newestValueOffsets;
   private final long[] servedDigests;
   private final long[] lastProducerIds;
   private final Digests savedValues = new Digests();
   private final BitSet onSomeReplica = new BitSet();
+  private final BitSet withNewestValue = new BitSet();
   private final BitSet writtenSomewhere = new BitSet();
   private final BitSet newer = new BitSet();
   private final BitSet changedTwice = new BitSet();
@@ -30,12 +32,14 @@ public final class PresentLogs {
 
   public PresentLogs(Decisions decisions, Copies copies) throws IOException {
     sinceOffsets = new long[decisions.saved().size()];
+    newestValueOffsets = new long[sinceOffsets.length];
     servedDigests = new long[sinceOffsets.length];
     lastProducerIds = new long[sinceOffsets.length];
     Map<String, Long> endOffsets = new LinkedHashMap<>();
     decisions.forEach(
         key -> {
           sinceOffsets[key.number()] = key.sinceOffset();
+          newestValueOffsets[key.number()] = key.newestValueOffset();
           key.values()
               .forEach(each -> savedValues.add(key.number() + " " + Copies.digest(each.value())));
           // The files of early releases have no end offset.
@@ -69,6 +73,9 @@ public final class PresentLogs {
             // A follower that has not cleaned yet can have the value and the tombstone behind it.
             if (found.record().offset() < sinceOffsets[key]) {
               onSomeReplica.set(key);
+              if (found.record().offset() == newestValueOffsets[key]) {
+                withNewestValue.set(key);
+              }
             } else if (isCommitted) {
               writtenSomewhere.set(key);
             }
@@ -115,6 +122,11 @@ public final class PresentLogs {
     long logStartOffset = logStartOffsets.get(key.partitionName());
     return logStartOffset < key.sinceOffset()
         && decision.kept(key).filter(each -> each.offset() < logStartOffset).isPresent();
+  }
+
+  /** Whether no replica has the newest of the key's saved values any more. */
+  boolean lacksNewestValue(SavedKey key) {
+    return !withNewestValue.get(key.number());
   }
 
   public boolean hasNewerRecord(SavedKey key) {

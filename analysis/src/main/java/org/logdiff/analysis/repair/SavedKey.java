@@ -145,6 +145,17 @@ public record SavedKey(
     return Math.min(endOffset, last + 1);
   }
 
+  /** {@link #NONE} if no replica has a committed value. */
+  long newestValueOffset() {
+    long newest = NONE;
+    for (Version each : versions) {
+      if (!each.isOpen() && each.value().isPresent()) {
+        newest = Math.max(newest, each.offset());
+      }
+    }
+    return newest;
+  }
+
   public List<RecordHeader> newestHeaders() {
     return values().stream().findFirst().flatMap(Version::headers).orElse(List.of());
   }

@@ -62,6 +62,7 @@ final class ChangeText {
   private long alreadyWritten;
   private long tombstones;
   private long values;
+  private long outdatedValues;
   private boolean lacksHeaders;
 
   void add(KeyChange change) {
@@ -87,7 +88,9 @@ final class ChangeText {
       } else {
         kept++;
         values += written;
-        lacksHeaders |= decision.kept(change.key()).orElseThrow().headers().isEmpty();
+        SavedKey.Version value = decision.kept(change.key()).orElseThrow();
+        outdatedValues += value.isOutdated().orElse(false) ? written : 0;
+        lacksHeaders |= value.headers().isEmpty();
       }
     } else if (ground != Ground.NO_ANSWER) {
       contradictions.computeIfAbsent(ground, any -> new Group()).add(change);
@@ -137,6 +140,11 @@ final class ChangeText {
               .formatted(
                   Phrases.count(tombstones, "tombstone", "tombstones"),
                   Phrases.count(values, "value", "values")));
+    }
+    if (outdatedValues > 0) {
+      out.accept(
+          "For %s, a replica lacked the value that is written. If its cleaner had removed that value for a later record, the application must send the key again."
+              .formatted(keys(outdatedValues)));
     }
     if (alreadyWritten > 0) {
       out.accept(
@@ -205,6 +213,8 @@ final class ChangeText {
       case BELOW_LOG_START ->
           "the write brings back a value that retention or DeleteRecords has removed";
       case AGAINST_PROOF -> "the answer contradicts what the comparison has proven";
+      case AGAINST_STATEMENT -> "the answer overrules your statement about the past";
+      case UNDO_DELETES -> "undoing the repair deletes a key that consumers get today";
       case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
       case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier answer or change";
       case PARTITIONS_ADDED ->

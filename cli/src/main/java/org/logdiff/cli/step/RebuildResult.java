@@ -55,7 +55,7 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
       out.accept("The values of all replicas for these keys are saved in " + stem + ".jsonl");
       if (topics.stream().anyMatch(topic -> InternalTopic.of(topic).isEmpty())) {
         out.accept(
-            "To put a value back, run this script with --execute --write-keys THAT_FILE --put-back KEY.");
+            "To put back the values that the rebuild removes, run this script with --execute --write-keys THAT_FILE --put-back-all.");
       }
       if (topics.contains("__consumer_offsets")) {
         out.accept(

@@ -25,6 +25,7 @@ import org.logdiff.analysis.repair.Gate;
 import org.logdiff.analysis.repair.PresentLogs;
 import org.logdiff.analysis.repair.SavedIndex;
 import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.Undo;
 import org.logdiff.analysis.repair.Verification;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.console.Console;
@@ -78,6 +79,12 @@ public final class ScriptStep extends ConsoleCommand {
 
   @Option(names = "--put-back", description = "The only key to decide or verify.")
   private String putBack;
+
+  @Option(names = "--put-back-all", description = "Only the keys that are put back count.")
+  private boolean putsBackAll;
+
+  @Option(names = "--undo", description = "First decides to put back all that a repair changed.")
+  private boolean undoes;
 
   @Option(
       names = "--writes",
@@ -262,6 +269,9 @@ public final class ScriptStep extends ConsoleCommand {
     RecordDecoder decoder = schemas.decoder(console, List.of());
     Optional<PresentLogs> logs =
         copiesPath == null ? Optional.empty() : Optional.of(new PresentLogs(decisions, copies()));
+    if (undoes) {
+      Undo.decide(decisions, logs);
+    }
     Answers.Read read =
         new Answers(decisions, answers, work)
             .read(
@@ -285,7 +295,7 @@ public final class ScriptStep extends ConsoleCommand {
             && Files.exists(shown)
             && Files.readString(shown).equals(gate.code());
     result.show(
-        !isOldScript && putBack == null,
+        !isOldScript && putBack == null && !putsBackAll,
         !answers.isEmpty(),
         ScopeFile.rebuiltBrokers(work),
         isRepeated ? sentence -> {} : this::say);
@@ -335,10 +345,10 @@ public final class ScriptStep extends ConsoleCommand {
     return journal == null || Files.isDirectory(journal);
   }
 
-  /** All keys, or the one that is put back, which this decides. */
+  /** All keys, or those that are put back. For a single key, this decides it too. */
   private Predicate<SavedKey> wanted(Decisions decisions) throws IOException {
     if (putBack == null) {
-      return key -> true;
+      return key -> !putsBackAll || decisions.isPutBack(key);
     }
     PutBack one = PutBack.of(putBack, decisions);
     decisions.putBack(one.key(), one.decision());

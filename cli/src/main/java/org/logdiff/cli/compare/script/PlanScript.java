@@ -123,6 +123,7 @@ public final class PlanScript {
             "    --write-keys SAVED_VALUES  only decides, writes and verifies the keys of that file",
             "    --only NAME                limits --write-keys to a topic or a partition",
             "    --put-back KEY             only writes the saved value of one key again",
+            "    --put-back-all             only undoes all that the repair has changed in the saved keys",
             ""));
     script.comment(
         "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in STATE_DIR.");

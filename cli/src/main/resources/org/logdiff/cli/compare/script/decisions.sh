@@ -212,9 +212,13 @@ offer_keys() {
 # Prints this script's command for the same cluster, with other options.
 own_command() { printf bash && printf ' %q' "$0" --execute "$@" "$BOOTSTRAP_SERVER" ${COMMAND_CONFIG:+"$COMMAND_CONFIG"}; }
 
+way_back() { own_command --write-keys "$saved_file" ${only_names[@]+"${only_names[@]}"} "$@"; }
+
 # For --write-keys and --put-back, which do no step of the plan. What the plan has proven holds only
 # for the file that its script has saved.
 only_write_keys() {
+  local undo=()
+  [ "${put_back[*]:-}" != --put-back-all ] || undo=(--undo)
   are_values_saved || [ -n "$given_values" ] ||
     stop 'this script has no saved values here. Name their file with --write-keys FILE.'
   saved_file=${given_values:-$saved_file}
@@ -226,13 +230,16 @@ only_write_keys() {
   fi
   script_step select "--saved=$saved_file" "--work=$work" ${only_names[@]+"${only_names[@]}"} || stop 'no key is written.'
   check_topics
-  ask_gate ${answers[@]+"${answers[@]}"}
+  ask_gate ${undo[@]+"${undo[@]}"} ${answers[@]+"${answers[@]}"}
+  if [ -n "${undo[*]:-}" ] && [ -s "$work/unapproved" ] && [ -z "${answers[*]:-}" ]; then
+    say "To put back only what fits a list of the keys that exist today, run this instead: $(way_back --put-back-all --decisions TOPIC=FILE)"
+  fi
   if [ -s "$work/undecided" ]; then
-    say "Then run: $(own_command --write-keys "$saved_file" ${only_names[@]+"${only_names[@]}"} --decisions FILE)"
+    say "Then run: $(way_back --decisions FILE)"
     if "$acts"; then leave_out 'the undecided keys.'; fi
   fi
   write_decided 'Have they restored their stores since the repair, or are they stopped until they do?'
-  if [ -n "${put_back[*]:-}" ] && [[ ! -s $work/decided || -s $work/decided.skipped || -s $work/decided.expired ]]; then
+  if [[ ${put_back[*]:-} == --put-back=* ]] && [[ ! -s $work/decided || -s $work/decided.skipped || -s $work/decided.expired ]]; then
     stop 'the saved value is not put back, because the key has a newer record, or retention has passed it.'
   fi
 }

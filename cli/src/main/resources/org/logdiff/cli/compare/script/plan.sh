@@ -360,7 +360,7 @@ finish() {
 
 usage() {
   say 'usage: bash FILE [--execute | --restore] [--throttle BYTES_PER_SECOND] [--decisions [TOPIC=]FILE]...' >&2
-  say '                 [--approve CODE] [--write-keys SAVED_VALUES [--only NAME]...] [--put-back KEY] [HOST:PORT [CLIENT.PROPERTIES]]' >&2
+  say '                 [--approve CODE] [--write-keys SAVED_VALUES [--only NAME]...] [--put-back KEY | --put-back-all] [HOST:PORT [CLIENT.PROPERTIES]]' >&2
   say 'BOOTSTRAP_SERVER and COMMAND_CONFIG stand in for the last two. --execute, --restore, --decisions, --write-keys and --put-back need a cluster.' >&2
   say 'The throttle is a number, or a number with K, M or G, as in 50M.' >&2
   exit 2
@@ -379,7 +379,7 @@ read_arguments() {
       --decisions=*) answers+=("--answer=${1#*=}") ;;
       --approve=*) approval=${1#*=} ;;
       --write-keys=*) only_writes=true given_values=${1#*=} ;;
-      --put-back=*) only_writes=true put_back+=("$1") ;;
+      --put-back=* | --put-back-all) only_writes=true put_back+=("$1") ;;
       --throttle=*)
         [[ ${1#*=} =~ ^([1-9][0-9]{0,11})([KMG]?)$ ]] || usage
         case ${BASH_REMATCH[2]} in

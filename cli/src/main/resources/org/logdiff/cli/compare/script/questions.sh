@@ -72,7 +72,8 @@ show_way_back() {
   [ -n "$(noted route)" ] || [ -s "$work/decided" ] || return 0
   "$only_writes" || are_values_saved || return 0
   noted unchecked | sed -n '$s/^[1-9].*/The answer none covered a sample: nobody checked &./p'
-  say "If a decision was wrong, run this again with a corrected table or list after --decisions. To put one value back: $(own_command --write-keys "$saved_file" --put-back KEY)"
+  [ -n "${put_back[*]:-}" ] || say "To undo the change of all keys: $(way_back --put-back-all)"
+  say "If a decision was wrong, run this again with a corrected table or list after --decisions. To put one value back: $(way_back --put-back KEY)"
 }
 
 # Rows: TOPIC PARTITION, of one framework's application.

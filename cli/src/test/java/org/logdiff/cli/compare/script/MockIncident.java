@@ -158,11 +158,19 @@ final class MockIncident implements AutoCloseable {
 
   /** Runs the command that a run has printed for putting a value back. */
   StandIns.Run putBack(StandIns.Run run, String key) throws Exception {
-    String command = run.said().replaceFirst("(?s).*To put (one|a) value back: ([^\n]*).*", "$2");
+    return undo(run, "--put-back " + key, "");
+  }
+
+  /** Runs the printed way back, with some options in place of its --put-back-all. */
+  StandIns.Run undo(StandIns.Run run, String options, String typed) throws Exception {
+    String command =
+        run.said().replaceFirst("(?s).*To undo the change of all keys: ([^\n]*).*", "$1");
     Files.writeString(
         tools.file("undo"),
-        command.replace("undo.sh", tools.file("undo.sh").toString()).replace("KEY", key));
-    return tools.run("undo", "");
+        command
+            .replace("undo.sh", tools.file("undo.sh").toString())
+            .replace("--put-back-all", options));
+    return tools.run("undo", typed);
   }
 
   Answer logdiff(List<String> arguments) {

@@ -1,0 +1,114 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.compare.script.StandIns.SERVER;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.samples.Effort;
+
+/** A false statement has deleted keys that should all exist. */
+@Tag(Effort.SLOW)
+class WayBackTest {
+  private static final String ALL = "--put-back-all";
+
+  @TempDir Path directory;
+  private MockIncident incident;
+
+  @BeforeEach
+  void stage() throws Exception {
+    incident = new MockIncident(directory, new Random(1));
+    incident.live.addAll(incident.disputed);
+    incident.deleted.removeAll(incident.disputed);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    incident.close();
+  }
+
+  private Run repair(String script, String typed) throws Exception {
+    incident.compare(
+        "--away=2", "--no-unclean-election", "--remedy-script=" + incident.tools.file("remedy"));
+    Run run =
+        script.equals("remedy")
+            ? incident.tools.run(script, typed, SERVER)
+            : incident.tools.run(script, typed, "--execute", SERVER);
+    run.ends(0);
+    assertFalse(incident.servedBy(2).contains(incident.disputed.get(0)), run.said());
+    return run;
+  }
+
+  private String list() {
+    return String.join("\n", incident.live) + "\nEND\n";
+  }
+
+  @ParameterizedTest
+  @CsvSource({"remedy,no", "script,no", "script,yes"})
+  void oneCommandPutsBackAllButTheKeysThatWereWrittenSince(String script, String writes)
+      throws Exception {
+    Run run = repair(script, writes + "\n");
+    incident.produce(incident.disputed.get(1), null);
+    incident.produce(incident.disputed.get(2), "newer");
+    int sent = incident.cluster.leaders.sent.size();
+
+    Run undone = incident.undo(run, ALL, "").ends(0);
+    incident.undo(run, ALL, "").ends(0);
+
+    assertTrue(incident.isRight(), undone.said());
+    assertEquals(incident.disputed.size() - 2, incident.cluster.leaders.sent.size() - sent);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLaterAnswerOverrulesTheStatementWithOneApproval(boolean isList) throws Exception {
+    incident.compare();
+    String answer = isList ? list() : incident.table(incident.live::contains);
+    repair("script", "yes\n");
+
+    incident.answer(answer, "").ends(1, "overrules your statement").never("has proven");
+    Run run = incident.answer(answer, "approve\n").ends(0);
+
+    assertTrue(incident.isRight(), run.said());
+  }
+
+  @Test
+  void aListLeavesOutTheKeysWhoseLaterTombstonesAreGone() throws Exception {
+    Run run = repair("script", "no\n");
+    incident.deleteAndCompact(incident.disputed.get(1));
+    Path list = Files.writeString(incident.tools.file("list"), list());
+
+    incident.undo(run, ALL, "").ends(1, "deleted meanwhile", ALL + " --decisions TOPIC=FILE");
+    Run undone = incident.undo(run, ALL + " --decisions foo=" + list, "approve\n").ends(0);
+
+    assertTrue(incident.isRight(), undone.said());
+  }
+
+  @Test
+  void aKeyThatConsumersGotBeforeIsNeverDeletedAndAnotherOnlyWithAnApproval() throws Exception {
+    incident.compare();
+    Set<String> before = incident.servedBy(1);
+    Run run = incident.answer(incident.table(incident.live::contains), "approve\n").ends(0);
+    assertTrue(incident.isRight());
+
+    incident.undo(run, ALL, "").ends(1, "deletes a key that consumers get today");
+    assertTrue(incident.isRight());
+    incident.undo(run, ALL, "approve\n").ends(0);
+
+    assertEquals(before, incident.servedBy(2));
+  }
+}
