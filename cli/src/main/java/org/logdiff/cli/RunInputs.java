@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.GivenInputs;
 import picocli.CommandLine.Model.ArgSpec;
@@ -41,7 +42,7 @@ final class RunInputs {
       return GivenInputs.UNKNOWN;
     }
     List<GivenInputs.Option> options = new ArrayList<>();
-    for (String name : OPTIONS) {
+    for (String name : Stream.concat(OPTIONS.stream(), GivenInputs.STATEMENTS.stream()).toList()) {
       OptionSpec option = run.matchedOption(name);
       if (option != null && option.arity().max() == 0) {
         options.add(new GivenInputs.Option(name, null));

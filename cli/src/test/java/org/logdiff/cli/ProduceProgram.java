@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -21,7 +22,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /** The printed program, compiled, with lists in place of the partition foo-0. */
 public final class ProduceProgram implements AutoCloseable {
+  static final String TOPIC_ID = "lVzKJ03jT0uR7qbeNz_fTA";
+
   private final URLClassLoader classes;
+  boolean deletesNewKeys;
 
   public ProduceProgram(Path folder) throws IOException {
     TestConsole test = TestConsole.pipe();
@@ -46,6 +50,10 @@ public final class ProduceProgram implements AutoCloseable {
         classes.loadClass("ProduceRecords").getDeclaredConstructor(Path.class, Path.class);
     reading.setAccessible(true);
     Object program = reading.newInstance(file, undone);
+    Field deleting = program.getClass().getDeclaredField("deletesNewKeys");
+    deleting.setAccessible(true);
+    deleting.set(program, deletesNewKeys);
+    call(program, "identify", new TopicPartition("foo", 0), TOPIC_ID);
     call(program, "configure", new TopicPartition("foo", 0), config);
     for (ConsumerRecord<byte[], byte[]> record : log) {
       call(program, "see", record);

@@ -25,6 +25,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,11 @@ class ProduceProgramTest {
     program.close();
   }
 
+  @BeforeEach
+  void keepNewKeys() {
+    program.deletesNewKeys = false;
+  }
+
   @Test
   void aKeyWithANewerRecordIsSkipped() throws Exception {
     serve("0 a old", "2 b old", "5 c newer");
@@ -74,6 +80,66 @@ class ProduceProgramTest {
     assertEquals(
         List.of("a=1", "b=2"),
         produce(file("1 b kept", "2 a 1", "3 b 2", "4 c 3"), null, COMPACTED));
+  }
+
+  /** The file's record has offset 5 and timestamp 1000, and the log has offset 0 at epoch 0. */
+  @ParameterizedTest
+  @CsvSource({
+    // epoch and topic in the file; offset, epoch and timestamp in the log; whether it is produced
+    "1, same, 3, 2, 1000, false",
+    "1, same, 3, 2, 900, false",
+    "1, same, 6, 1, 900, false",
+    "1, same, 3, 1, 2000, true",
+    "1, same, 9, 0, 2000, true",
+    "1, none, 3, 2, 900, false",
+    "1, none, 3, 1, 1000, true",
+    "1, none, 3, 0, 2000, false",
+    "1, other, 3, 0, 2000, false",
+    "1, other, 9, 0, 900, false",
+    "-1, none, 3, 0, 2000, false",
+    "-1, none, 3, 2, 1000, false",
+    "-1, none, 3, 0, 900, true"
+  })
+  void epochsDecideWithinOneTopicAndOtherwiseTimestampsCountToo(
+      int fileEpoch, String topic, long offset, int epoch, long timestamp, boolean isProduced)
+      throws Exception {
+    serve("0 b old");
+    leaderEpoch = epoch;
+    append(offset, timestamp, "a".getBytes(UTF_8), "log".getBytes(UTF_8), new RecordHeaders());
+    String id = topic.equals("same") ? ProduceProgram.TOPIC_ID : topic;
+    String origin =
+        (fileEpoch < 0 ? "" : ",\"leaderEpoch\":" + fileEpoch)
+            + (topic.equals("none") ? "" : ",\"topicId\":\"" + id + "\"");
+
+    assertEquals(
+        isProduced ? List.of("a=file") : List.of(),
+        produce(edited(file("5 a file"), "[]", "[]" + origin), null, COMPACTED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"after.max.ms,1,true", "after.max.ms,120,false", "difference.max.ms,120,false"})
+  void aTimestampThatIsTooFarAheadIsReplaced(String setting, long minutesAhead, boolean isKept)
+      throws Exception {
+    long timestamp = System.currentTimeMillis() + minutesAhead * 60_000;
+
+    produce(
+        edited(file("0 a 1"), ":1000", ":" + timestamp),
+        null,
+        Map.of("cleanup.policy", "compact", "message.timestamp." + setting, "3600000"));
+
+    assertEquals(isKept, log.get(0).timestamp() == timestamp);
+  }
+
+  @Test
+  void theKeysThatAWrongCommitHasCreatedAreDeletedOnRequest() throws Exception {
+    serve("1 unsaved old", "5 a wrong", "6 new first", "7 new wrong", "8 unsaved wrong");
+    serve("9 later wrong", "11 later newer");
+    Path undone =
+        file("5 a wrong", "6 new first", "7 new wrong", "8 unsaved wrong", "9 later wrong");
+    program.deletesNewKeys = true;
+
+    assertEquals(List.of("a=1", "new=null"), produce(file("0 a 1"), undone, COMPACTED));
+    assertEquals(List.of("new=found"), produce(file("0 a 1", "2 new found"), undone, COMPACTED));
   }
 
   @Test

@@ -33,13 +33,25 @@ class TailSaveTest extends SaveFixture {
   }
 
   @Test
-  void aTailBeginsAtTheHighWatermarkOrElseWithTheActiveSegment() throws IOException {
-    export(0, broker, "--tails", "--tail=foo-0:4");
+  void aTailBeginsAtTheHighWatermarkOrElseWithTheLog() throws IOException {
+    assertSays("1 log is saved whole", export(0, broker, "--tails", "--tail=foo-0:4"));
     Path saved = out;
 
     assertEquals(List.of("foo-0", "foo-2"), files());
     assertEquals(List.of(1, 2, 3, 4), read(saved.resolve("foo-0")));
-    assertEquals(List.of(3, 4), read(saved.resolve("foo-2")));
+    assertEquals(List.of(0, 1, 2, 3, 4), read(saved.resolve("foo-2")));
+  }
+
+  @Test
+  void theRecordsOfATailKeepTheirEpochAndTopicId() throws IOException {
+    String id = "lVzKJ03jT0uR7qbeNz_fTA";
+    Files.writeString(broker.resolve("foo-0/partition.metadata"), "version: 0\ntopic_id: " + id);
+    export(0, broker, "--tails");
+
+    assertEquals(List.of(1, 2, 3, 4), read(out.resolve("foo-0")));
+    for (String line : Files.readAllLines(out.resolve("foo-0.jsonl"))) {
+      assertSays(",\"leaderEpoch\":0,\"topicId\":\"" + id + "\"}", line);
+    }
   }
 
   @Test

@@ -79,6 +79,7 @@ final class ChosenRecords {
         (at, isRepeated) -> {
           listener.accept(at);
           if (!isRepeated) {
+            sink.readFrom(at.given.topicId());
             sink.take(at.batch, at.record);
             written[0]++;
           }

@@ -170,6 +170,7 @@ public final class Export implements Closeable {
                       && (others.isEmpty() || isOnlyHere(record, seekers)));
       boolean isInOrder = request.isLatestOnly() || !others.isEmpty() || !request.keys().isEmpty();
       ExportPass pass = pass(selection);
+      sink.readFrom(given.topicId());
       pass.run(sink, isInOrder ? 1 : Math.min(threads, MOST_THREADS));
       return report(pass, selection);
     }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.rescue;
 
 import java.util.Optional;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
@@ -27,6 +28,9 @@ public interface RecordSink {
    * @return why it cannot be written unchanged; null if it was taken
    */
   String take(RecordBatchHeader batch, RecordCursor record);
+
+  /** Says which topic the next records come from. The id is empty if the replica has none. */
+  default void readFrom(Optional<KafkaUuid> topicId) {}
 
   /** Whether it should be flushed before it takes more. */
   default boolean isFull() {

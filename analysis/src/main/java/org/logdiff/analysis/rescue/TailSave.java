@@ -7,14 +7,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.replica.write.StateFiles;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexEntry;
@@ -34,6 +38,7 @@ public final class TailSave {
   private final SaveReport report = new SaveReport();
   private final SegmentCursor spans = new SegmentCursor();
   private final byte[] buffer = new byte[256 << 10];
+  private int wholeLogs;
 
   /** The part of a segment that is copied. Bytes from {@code torn} to {@code end} are no batch. */
   private record Tail(long baseOffset, long start, long torn, long end, long records) {}
@@ -63,6 +68,11 @@ public final class TailSave {
         .filter(partition -> !found.containsKey(partition))
         .sorted()
         .forEach(partition -> save.report.remark("These log dirs do not have " + partition + "."));
+    if (save.wholeLogs > 0) {
+      save.report.remark(
+          (save.wholeLogs == 1 ? "1 log is" : save.wholeLogs + " logs are")
+              + " saved whole, because a broker takes a high watermark of 0 where replication-offset-checkpoint has none.");
+    }
     return save.report;
   }
 
@@ -83,21 +93,19 @@ public final class TailSave {
 
   /** Returns whether the log has a tail. */
   private boolean save(ReplicaSource source, long lowerOffset, String name) throws IOException {
+    PartitionDirectory directory = PartitionDirectory.listExisting(view, source.directory());
     List<SegmentFiles> segments =
-        SegmentsAtStart.of(PartitionDirectory.listExisting(view, source.directory()))
-            .segments()
-            .stream()
+        SegmentsAtStart.of(directory).segments().stream()
             .filter(segment -> segment.log().sizeBytes() > 0)
             .toList();
     if (segments.isEmpty()) {
       return false;
     }
     int first = segments.size() - 1;
-    long offset =
-        Math.min(
-            lowerOffset,
-            LogDir.entry(source.logDir().highWatermarks(), source.partition())
-                .orElse(segments.get(first).baseOffset()));
+    // A broker takes 0 for a missing entry (Partition.createLog, Kafka 4.4.0).
+    var highWatermark = LogDir.entry(source.logDir().highWatermarks(), source.partition());
+    wholeLogs += highWatermark.isEmpty() ? 1 : 0;
+    long offset = Math.min(lowerOffset, highWatermark.orElse(0L));
     while (first > 0 && segments.get(first).baseOffset() > offset) {
       first--;
     }
@@ -126,6 +134,14 @@ public final class TailSave {
     }
     if (!tails.isEmpty()) {
       report.add(name, tails.stream().mapToLong(Tail::records).sum());
+      Optional<KafkaUuid> topicId =
+          directory.partitionMetadata().value().map(PartitionMetadata::topicId);
+      if (topicId.isPresent()) {
+        folder.write(
+            source.partition(),
+            name + "/" + PartitionMetadata.FILE_NAME,
+            out -> out.write(StateFiles.partitionMetadata(topicId.get())));
+      }
     }
     return !tails.isEmpty();
   }

@@ -108,6 +108,28 @@ class PlanReviewTest {
   }
 
   @Test
+  void eachBrokerSavesItsTailsBeforeItsOwnFirstStart() {
+    Assessment partition = new StatedPartition().logs("0-15 0-20 0-20").ledBy(1, 1).assess();
+    ActionType type = ClusterAction.CATCH_UP;
+    List<Plan.Step> starts =
+        Stream.of(1, 2, 1)
+            .map(partition.replicas()::get)
+            .map(
+                each ->
+                    new Target(
+                        partition, each, List.of(), List.of(), List.of(), type.preconditions()))
+            .map(each -> new Action(type, type.phase(), each.replica().broker(), List.of(each)))
+            .map(each -> new Plan.Step(List.of(each), List.of()))
+            .toList();
+
+    assertEquals(
+        List.of(List.of(2), List.of(3), List.of()),
+        Plan.of(starts, List.of()).steps().stream()
+            .map(step -> step.precautions().stream().map(each -> each.broker().nodeId()).toList())
+            .toList());
+  }
+
+  @Test
   void aRebuildGetsItsBackupAndAResetTheOffsets() {
     StatedPartition wrong = new StatedPartition(finding(FindingKind.LOST_COMMIT_MARKER, "k2"));
 

@@ -86,29 +86,24 @@ class RescueSavesTest {
 
   /** A newer value can have headers or any bytes, and a deleted key may have no tombstone left. */
   @Test
-  void theWayBackTakesAnyValueAndDeletesWithTheProducerThatWrote() {
+  void theWayBackTakesAnyValueAndDeletesAnyKey() {
     Origin origin =
         new Origin(
             Replacement.Topic.CREATED_AGAIN, false, false, false, List.of(), Map.of(), false);
-    Map.of(
-            ExportedFile.Producer.KCAT,
-            "kcat -P .* -t a -p .* -Z",
-            ExportedFile.Producer.CONSOLE_PRODUCER,
-            "kafka-console-producer.sh .* --topic a .*null.marker.*")
-        .forEach(
-            (producer, tombstones) -> {
-              List<Advice> steps =
-                  PlanWords.of(RescuePlanner.ofExport(List.of(file("a", origin)), producer, false));
-              assertLinesMatch(
-                  List.of(
-                      "now=.* && logdiff collect --whole .*",
-                      "logdiff export .*now.* --skip-open --out undone.jsonl",
-                      "logdiff export .*SAVED.* --skip-open --latest --out replaced.jsonl",
-                      "logdiff explain --produce-program >ProduceRecords.java",
-                      "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl undone.jsonl",
-                      "sed .*KEYS.* " + tombstones),
-                  commands(steps.get(steps.size() - 1).undo()).lines().toList());
-            });
+    for (ExportedFile.Producer producer :
+        List.of(ExportedFile.Producer.KCAT, ExportedFile.Producer.CONSOLE_PRODUCER)) {
+      List<Advice> steps =
+          PlanWords.of(RescuePlanner.ofExport(List.of(file("a", origin)), producer, false));
+      assertLinesMatch(
+          List.of(
+              "now=.* && logdiff collect --whole .*",
+              "logdiff export .*now.* --skip-open --out undone.jsonl",
+              "logdiff export .*SAVED.* --skip-open --latest --out replaced.jsonl",
+              "logdiff explain --produce-program >ProduceRecords.java",
+              "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl undone.jsonl",
+              "kafka-run-class.sh ProduceRecords.java .* undone.jsonl --delete-new-keys"),
+          commands(steps.get(steps.size() - 1).undo()).lines().toList());
+    }
   }
 
   @Test

@@ -23,6 +23,10 @@ public final class GivenInputs {
 
   static final String OTHERS = "OTHER_DIR...";
 
+  /** What the operator has stated. Without it, the next run could come to another answer. */
+  public static final List<String> STATEMENTS =
+      List.of("--away", "--no-unclean-election", "--cannot-answer");
+
   private final List<String> directories;
   private final List<Option> options;
   private final BiPredicate<String, String> takes;
@@ -80,11 +84,15 @@ public final class GivenInputs {
     List<String> parts = new ArrayList<>(command.parts());
     int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
     boolean hasCluster = options.stream().anyMatch(option -> option.name().equals(CLUSTER));
-    if (place < 0 || (directories.isEmpty() && !hasCluster)) {
-      return new Pasted(command, Optional.empty());
-    }
     String[] words = parts.get(0).split(" ", -1);
     String name = words.length > 1 ? words[1] : "compare";
+    if (place < 0
+        && parts.stream().anyMatch(part -> part.startsWith(CLUSTER + " \"$"))
+        && words[0].equals("logdiff")) {
+      return new Pasted(command.and(statementsFor(name, parts)), Optional.empty());
+    } else if (place < 0 || (directories.isEmpty() && !hasCluster)) {
+      return new Pasted(command, Optional.empty());
+    }
     boolean fetches = hasCluster && takes.test(name, CLUSTER);
     String placeholder = parts.remove(place);
     // txns reads either a cluster or directories.
@@ -102,10 +110,24 @@ public final class GivenInputs {
       note = Optional.of("For " + OTHERS + " give the log dirs of the other brokers.");
     }
     options.stream()
-        .filter(option -> takes.test(name, option.name()))
+        .filter(option -> !STATEMENTS.contains(option.name()) && takes.test(name, option.name()))
         .map(Option::text)
         .forEach(inputs::add);
+    inputs.addAll(statementsFor(name, parts));
     parts.addAll(place, inputs);
     return new Pasted(new Command(parts), note);
+  }
+
+  /** None for a command that asks for a statement, or has one. */
+  private List<String> statementsFor(String name, List<String> parts) {
+    boolean states =
+        parts.stream()
+            .anyMatch(
+                part -> part.equals("ANSWER") || STATEMENTS.stream().anyMatch(part::startsWith));
+    return options.stream()
+        .filter(option -> !states && STATEMENTS.contains(option.name()))
+        .filter(option -> takes.test(name, option.name()))
+        .map(Option::text)
+        .toList();
   }
 }

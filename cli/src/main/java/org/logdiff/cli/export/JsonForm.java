@@ -10,6 +10,7 @@ import org.logdiff.cli.output.decode.RecordDecoder.Part;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -25,6 +26,7 @@ public final class JsonForm implements RecordForm {
   private static final byte[] KEY = ascii("{\"key\":");
   private static final byte[] VALUE = ascii(",\"value\":");
   private static final byte[] HEADERS = ascii(",\"headers\":[");
+  private static final byte[] LEADER_EPOCH = ascii(",\"leaderEpoch\":");
   private static final byte[] END = ascii("}\n");
   private static final byte[] NULL = ascii("null");
   private static final byte[] BASE64 = ascii("{\"base64\":\"");
@@ -35,6 +37,7 @@ public final class JsonForm implements RecordForm {
 
   private final String topic;
   private final RecordDecoder decoder;
+  private byte[] topicId = {};
 
   public JsonForm(Optional<TopicPartition> partition, RecordDecoder decoder) {
     this.decoder = decoder;
@@ -43,6 +46,11 @@ public final class JsonForm implements RecordForm {
     bytes(partition.map(named -> Bytes.ofUtf8(named.topic())), text);
     String number = partition.map(named -> Integer.toString(named.partition())).orElse("null");
     start = text.add(ascii(",\"partition\":" + number + ",\"offset\":")).toArray();
+  }
+
+  @Override
+  public void readFrom(Optional<KafkaUuid> id) {
+    topicId = ascii(id.map(each -> ",\"topicId\":\"" + each + "\"").orElse(""));
   }
 
   @Override
@@ -62,6 +70,10 @@ public final class JsonForm implements RecordForm {
       }
     }
     out.add(']');
+    if (batch.partitionLeaderEpoch() >= 0) {
+      out.add(LEADER_EPOCH).number(batch.partitionLeaderEpoch());
+    }
+    out.add(topicId);
     if (decoder != RecordDecoder.NONE) {
       Record whole = record.record();
       whole

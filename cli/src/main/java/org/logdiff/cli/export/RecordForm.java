@@ -1,7 +1,9 @@
 package org.logdiff.cli.export;
 
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.cli.output.record.ByteBuilder;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
@@ -24,4 +26,7 @@ public interface RecordForm {
   default boolean dependsOnEarlierRecords() {
     return false;
   }
+
+  /** Says which topic the next records come from. */
+  default void readFrom(Optional<KafkaUuid> topicId) {}
 }

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.logdiff.analysis.rescue.RecordSink;
 import org.logdiff.cli.output.record.ByteBuilder;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
@@ -23,6 +24,7 @@ public final class RecordWriter implements RecordSink {
   private final BooleanSupplier isRead;
   private final ByteBuilder buffer = new ByteBuilder();
   private final List<RecordWriter> others = new ArrayList<>();
+  private Optional<KafkaUuid> topicId = Optional.empty();
   private boolean wantsMore = true;
   private int largestRecordBytes;
 
@@ -48,6 +50,14 @@ public final class RecordWriter implements RecordSink {
   }
 
   @Override
+  public void readFrom(Optional<KafkaUuid> id) {
+    if (!id.equals(topicId)) {
+      topicId = id;
+      form.readFrom(id);
+    }
+  }
+
+  @Override
   public boolean isFull() {
     return buffer.length() >= FULL_BYTES;
   }
@@ -68,6 +78,7 @@ public final class RecordWriter implements RecordSink {
       return Optional.empty();
     }
     RecordWriter other = new RecordWriter(forms, out, isRead);
+    other.readFrom(topicId);
     others.add(other);
     return Optional.of(other);
   }

@@ -129,6 +129,7 @@ record ClusterWords(Subject subject) {
               .say(
                   subject.checks(SAME_TOPIC_ID, ALL_REPLICAS_IN_ISR, KEYS_NOT_WRITTEN_SINCE)
                       + " The script does that by itself when you run it, and stops otherwise.")
+              .toUndo("That script prints the command that puts all deleted values back.")
               .risk("A value that is written between the check and the tombstone is deleted too.");
       case CHOOSE_VALUES ->
           new AdviceBuilder(

@@ -159,26 +159,6 @@ final class ExportWords {
         .and(first.settings().stream().map(Shell::word).toList());
   }
 
-  /**
-   * The step's own producer writes the tombstones, so they reach the partitions that its records
-   * did.
-   */
-  static Command deleteKeys(RescueStep.OfExport step) {
-    List<String> topics = step.overwriting().stream().map(ExportWords::topicOf).distinct().toList();
-    String topic = topics.size() == 1 ? topics.get(0) : "\"${TOPIC:?}\"";
-    return step.producer() == Producer.KCAT
-        ? Command.of("sed -n 's/.$/&<|>/p' \"${KEYS:?}\" |")
-            .and(KCAT.parts())
-            .and("-t " + topic, "-p \"${PARTITION:?}\"", "-K '<|>'", "-Z")
-        : Command.of("sed -n 's/.$/&<|><null>/p' \"${KEYS:?}\" |")
-            .and(TOOLS.consoleProducer().parts())
-            .and(
-                "--topic " + topic,
-                "--property parse.key=true",
-                "--property 'key.separator=<|>'",
-                "--property 'null.marker=<null>'");
-  }
-
   private static List<String> ifLarge(List<ExportedFile> files, String limitOption) {
     return ExportedFile.requestBytes(files).stream()
         .mapToObj(bytes -> limitOption + bytes)

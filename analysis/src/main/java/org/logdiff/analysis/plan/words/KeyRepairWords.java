@@ -18,6 +18,7 @@ record KeyRepairWords(Subject subject) {
   private static final String SAVED = "disputed-values.jsonl";
   private static final String SCRIPT = "write-keys.sh";
   private static final String SAVING = "--disputed-keys " + SAVED;
+  private static final String PUT_BACK_ALL = "--put-back-all";
   private static final String CLUSTER = "\"$BOOTSTRAP_SERVER\" \"${COMMAND_CONFIG:-}\"";
 
   Advice save() {
@@ -68,6 +69,10 @@ record KeyRepairWords(Subject subject) {
 
   /** The script's command for the saved keys of these partitions, and of no other. */
   Command keysCommand(boolean writes, boolean hasDecisions) {
+    return keysCommand(writes, hasDecisions ? List.of("--decisions decisions.csv") : List.of());
+  }
+
+  private Command keysCommand(boolean writes, List<String> options) {
     List<String> names = writes ? subject.directories() : subject.topicNames();
     return Command.of("bash " + SCRIPT)
         .and(writes ? List.of("--execute") : List.of())
@@ -78,8 +83,21 @@ record KeyRepairWords(Subject subject) {
             names.stream().map(name -> "--only " + Shell.quoted(name)).toList(),
             List.of(names),
             List.of("$({ LIST || echo function-not-pasted; } | sed 's/^/--only=/')"))
-        .and(hasDecisions ? List.of("--decisions decisions.csv") : List.of())
+        .and(options)
         .and(CLUSTER);
+  }
+
+  /** Undoes what {@link #keysCommand} has written. */
+  Command undoCommand() {
+    return keysCommand(true, List.of(PUT_BACK_ALL));
+  }
+
+  /** Needs only a backup, and so serves a plan that saves no keys. */
+  Command undoFromBackup() {
+    return Command.of("logdiff \"${SAVED:?}\"/*", "--quiet --also-decided")
+        .andPartitions(subject.directories())
+        .and("--disputed-keys undo.jsonl", "--plan-script undo.sh;")
+        .and("bash undo.sh --execute", "--write-keys undo.jsonl", PUT_BACK_ALL, CLUSTER);
   }
 
   /** Why a rebuild asks nobody about some entries of an internal topic; empty if it drops none. */

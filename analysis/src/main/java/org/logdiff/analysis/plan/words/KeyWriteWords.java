@@ -98,6 +98,9 @@ record KeyWriteWords(Subject subject) {
             new KeyRepairWords(subject)
                 .keysCommand(
                     true, subject.action().preconditions().contains(Precondition.KEYS_DECIDED)))
+        .toUndo(
+            "Only if these records were wrong, undo them all. Keys that were written since stay as they are.",
+            new KeyRepairWords(subject).undoCommand())
         .risk(
             "Consumers get new events, which nobody can take back. A tombstone deletes the key from their stores."
                 + (subject.has(Provision.RESTS_ON_STATEMENT)

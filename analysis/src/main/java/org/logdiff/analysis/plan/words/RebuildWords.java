@@ -545,26 +545,30 @@ record RebuildWords(Subject subject) {
 
   Advice saveValues() {
     Integer node = subject.action().broker().nodeId();
-    return new AdviceBuilder(
-            "Export the values of "
-                + subject.partitions()
-                + " on "
-                + subject.broker()
-                + " (logdiff export), in case "
-                + (subject.action().has(Provision.RESTS_ON_STATEMENT)
-                    ? "your statement is false"
-                    : "your statement of delete.retention.ms is false"))
-        .inShort(
-            "Export the values of " + subject.partitions() + " on " + subject.broker(),
-            "That is the way back if your statement is false.")
-        .say(
-            "Read them from its log dir, or from the backup. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
-            exportsOfValues((node == null ? "" : ".broker-" + node) + ".values.jsonl"))
-        .say(
-            subject.targets().stream().allMatch(target -> target.assessment().isInternal())
-                ? "Keep the files. Never produce records to Kafka's internal topics."
-                : "Keep the files. If the statement turns out to be false, the application's owner can produce these values again, as docs/reference/export.md shows. Leave out the keys that were written or deleted since, because the saved value would undo that change.")
-        .build();
+    boolean isInternal = subject.action().assessments().stream().allMatch(Assessment::isInternal);
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                "Export the values of "
+                    + subject.partitions()
+                    + " on "
+                    + subject.broker()
+                    + " (logdiff export), in case "
+                    + (subject.action().has(Provision.RESTS_ON_STATEMENT)
+                        ? "your statement is false"
+                        : "your statement of delete.retention.ms is false"))
+            .inShort(
+                "Export the values of " + subject.partitions() + " on " + subject.broker(),
+                "That is the way back if your statement is false.")
+            .say(
+                "Read them from its log dir, or from the backup. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
+                exportsOfValues((node == null ? "" : ".broker-" + node) + ".values.jsonl"))
+            .sayIf(isInternal, "Keep the files. Never produce records to Kafka's internal topics.");
+    if (!isInternal) {
+      advice.toUndo(
+          "Only if the statement was false, put back the values that the rebuild has removed. SAVED is a folder with the backup, in one directory for each broker. If a later step has written these keys, undo that step instead.",
+          new KeyRepairWords(subject).undoFromBackup());
+    }
+    return advice.build();
   }
 
   private String bytes() {

@@ -63,11 +63,8 @@ final class RescueSaveWords {
         collect(written, BrokerFiles.newFolder("fetched")));
     restore(written, advice);
     advice.toUndo(
-        "The program names the keys that had no value in the backup. Only if such a key should not exist, delete it. KEYS is a file with one such key in each line"
-            + (step.producer() == ExportedFile.Producer.KCAT
-                ? ", and PARTITION is the number of their partition."
-                : "."),
-        ExportWords.deleteKeys(step));
+        "The program names the keys that had no value in the backup. Only if none of them should exist, delete them. To delete only some, first repeat both exports with --key for those.",
+        SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl", SaveWords.DELETING));
   }
 
   /**

@@ -33,6 +33,8 @@ public record SaveWords(Subject subject) {
           "\"$BOOTSTRAP_SERVER\"",
           "\"${COMMAND_CONFIG:-/dev/null}\"");
 
+  static final String DELETING = "--delete-new-keys";
+
   /**
    * Kafka has no conditional write, and the program cannot see a tombstone that compaction has
    * removed.
@@ -165,10 +167,10 @@ public record SaveWords(Subject subject) {
             GET_PROGRAM,
             PRODUCE.and("\"${SAVED:?}\""))
         .toUndo(
-            "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced. That does not undo what consumers have read."
+            "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced, and delete the keys that had none. That does not undo what consumers have read."
                 + NO_OTHER_WRITERS,
             GET_PROGRAM,
-            PRODUCE.and("\"${SAVED%.jsonl}.replaced.jsonl\"", "\"${SAVED:?}\""));
+            PRODUCE.and("\"${SAVED%.jsonl}.replaced.jsonl\"", "\"${SAVED:?}\"", DELETING));
   }
 
   private Command export(Command source, String folder) {

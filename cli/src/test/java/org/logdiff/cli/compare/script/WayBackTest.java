@@ -8,6 +8,7 @@ import static org.logdiff.cli.compare.script.StandIns.SERVER;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,23 @@ class WayBackTest {
   }
 
   @Test
+  void eachPrintedComparisonRepeatsTheStatements() {
+    String plan =
+        incident
+            .logdiff(
+                List.of(
+                    "--bootstrap-server", SERVER, "--away=2", "--no-unclean-election", "--plan"))
+            .out()
+            .replaceAll(" \\\\\n *", " ");
+
+    List<String> comparisons =
+        plan.lines().map(String::strip).filter(line -> line.startsWith("logdiff --")).toList();
+
+    assertEquals(2, comparisons.size(), plan);
+    comparisons.forEach(each -> assertTrue(each.contains(" --away 2 --no-unclean-election"), each));
+  }
+
+  @Test
   void aListLeavesOutTheKeysWhoseLaterTombstonesAreGone() throws Exception {
     Run run = repair("script", "no\n");
     incident.deleteAndCompact(incident.disputed.get(1));
@@ -99,7 +117,7 @@ class WayBackTest {
   }
 
   @Test
-  void aKeyThatConsumersGotBeforeIsNeverDeletedAndAnotherOnlyWithAnApproval() throws Exception {
+  void aKeyThatConsumersDidNotGetBeforeIsDeletedOnlyWithAnApproval() throws Exception {
     incident.compare();
     Set<String> before = incident.servedBy(1);
     Run run = incident.answer(incident.table(incident.live::contains), "approve\n").ends(0);
