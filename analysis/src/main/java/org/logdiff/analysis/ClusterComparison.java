@@ -79,6 +79,7 @@ public final class ClusterComparison {
   private final NamedBrokers named;
   private final boolean isAnyLogDirClosed;
   private final List<NotExamined> ofOtherClusters = new ArrayList<>();
+  private final List<NotExamined> ofSingleReplicas = new ArrayList<>();
   private final List<NotExamined> ofExcludedTopics = new ArrayList<>();
 
   /**
@@ -193,9 +194,12 @@ public final class ClusterComparison {
             resolver.given().fetched(),
             request.threads());
     for (ReplicaSource only : resolver.single().values()) {
-      if (new SingleReplica(only, witnesses).examine(resolver.given()).isPresent()) {
+      SingleReplica single = new SingleReplica(only, witnesses);
+      if (single.examine(resolver.given()).isPresent()) {
         resolver.admit(only);
         sources.put(only.partition(), List.of(only));
+      } else if (request.topicGlobs().contains(only.partition().topic())) {
+        single.doubtWithoutMetadata().ifPresent(ofSingleReplicas::add);
       }
     }
   }
@@ -234,7 +238,9 @@ public final class ClusterComparison {
             && !resolver.given().fetched().isAnyUnread()
             && !resolver.scope().hasOtherResults()
         ? List.of(
-            "the directories share no partition"
+            (resolver.given().fetched().manifests().isEmpty()
+                    ? "the directories share no partition"
+                    : "no selected partition has two replicas to compare")
                 + (request.excludedTopicGlobs().isEmpty()
                     ? ""
                     : " apart from those of --exclude-topic"))
@@ -243,7 +249,8 @@ public final class ClusterComparison {
 
   /** What of it is left aside. */
   public List<NotExamined> notes() {
-    return Stream.of(ofExcludedTopics, ofOtherClusters, resolver.notes(), named.notes())
+    return Stream.of(
+            ofExcludedTopics, ofOtherClusters, ofSingleReplicas, resolver.notes(), named.notes())
         .flatMap(List::stream)
         .toList();
   }

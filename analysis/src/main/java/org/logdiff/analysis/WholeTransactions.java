@@ -183,8 +183,11 @@ public final class WholeTransactions {
         fates);
   }
 
+  /** The cause follows from the data's producer epoch, which a marker alone does not show. */
   private static Optional<AbortCause> causeOf(WholeTransaction whole, CoordinatorDigest digest) {
-    return whole.outcome() == Outcome.ABORTED && whole.endedMs() != null
+    boolean showsEpoch =
+        whole.isByEpoch() || whole.parts().stream().anyMatch(part -> part.data() != null);
+    return whole.outcome() == Outcome.ABORTED && whole.endedMs() != null && showsEpoch
         ? digest.causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())
         : Optional.empty();
   }

@@ -54,7 +54,7 @@ final class HangingTransactionCheck implements ReplicaCheck {
     Outlook outlook = judged.outlook();
     return Optional.ofNullable(
         switch (outlook.reason()) {
-          case LATE_DATA, NOT_RUNNING -> "has no transaction to which the data belongs";
+          case LATE_DATA, NOT_RUNNING -> "runs no transaction to which the data belongs";
           case NO_COORDINATOR ->
               "no longer finds it, because __transaction_state has got more partitions";
           case EPOCH_EXHAUSTED -> "cannot end it at producer epoch 32767 (KAFKA-20090)";

@@ -168,7 +168,11 @@ final class OutlookWords {
       case FORGOTTEN ->
           NO
               + "the coordinators have forgotten this producer. No partition of __transaction_state has an entry for it."
-              + outcome(outlook);
+              + (outlook.isForgottenOutcome()
+                  ? " The transaction may have been committed, and the producer's markers in other partitions may show that (--producer "
+                      + outlook.data().producerId()
+                      + ")."
+                  : outcome(outlook));
       case EPOCH_EXHAUSTED ->
           NO
               + "its producer epoch is 32767, the highest possible, so the coordinator can neither commit nor abort it (KAFKA-20090). Only a release with the fix, such as Kafka 4.4, aborts it at its timeout.";

@@ -50,9 +50,7 @@ public record WholeTransactionsRenderer(
               + " found"
               + (broken > 0
                   ? "; " + Phrases.count(broken, "is", "are") + " NOT ATOMIC"
-                  : lost.lost().isEmpty()
-                      ? "; none has different outcomes" + onOnlyBroker(report)
-                      : "")
+                  : lost.lost().isEmpty() ? sameOutcomes(report) : "")
               + ".");
     }
     if (detail != Detail.QUIET) {
@@ -81,10 +79,27 @@ public record WholeTransactionsRenderer(
       if (report.transactions().stream().anyMatch(WholeTransactionsRenderer::isByTimestamps)) {
         page.paragraph(
             0,
-            "Parts are matched by timestamp where neither the producer epoch nor __transaction_state shows which belong together. If the clocks differ, a part can be listed under another transaction with the same outcome.");
+            "Parts are matched by timestamp where neither the producer epoch nor __transaction_state shows which belong together. So a part can be listed under another transaction with the same outcome, and a transaction that was committed in one partition and aborted in another is listed as two.");
       }
     }
     new NotExaminedSection(page).render(report.notExamined(), detail);
+  }
+
+  /** Matching by timestamps joins only parts with the same outcome, so it finds no difference. */
+  private static String sameOutcomes(WholeTransactionsReport report) {
+    boolean mayBeSplit =
+        report.transactions().stream()
+                .anyMatch(
+                    each -> isByTimestamps(each) || (report.notListed() > 0 && !each.isByEpoch()))
+            && report.transactions().stream()
+                    .flatMap(each -> each.parts().stream())
+                    .map(Part::partition)
+                    .distinct()
+                    .count()
+                > 1;
+    return mayBeSplit
+        ? ". Whether they are atomic is not proven, because their parts in different partitions are matched by timestamp"
+        : "; none has different outcomes" + onOnlyBroker(report);
   }
 
   private static boolean isByTimestamps(WholeTransaction transaction) {

@@ -371,12 +371,13 @@ public record OpenOnAll(
     return switch (outlook.reason()) {
       case LATE_DATA, NOT_RUNNING ->
           new Prospect(
-              NEVER + ": its data belongs to no transaction of the coordinator",
+              NEVER + ": its data belongs to no transaction that the coordinator runs",
               "no transaction of the coordinator has a marker that belongs after this data");
       case FORGOTTEN ->
           new Prospect(
               NEVER + ": the coordinators have forgotten its producer",
-              "all partitions of __transaction_state are newer than the data, and none has an entry for the producer");
+              "all partitions of __transaction_state are newer than the data, and none has an entry for the producer"
+                  + (outlook.isForgottenOutcome() ? "; it may have been committed" : ""));
       case CLEANER_PASSED ->
           new Prospect(
               NEVER + ": it had ended when a cleaner passed it",

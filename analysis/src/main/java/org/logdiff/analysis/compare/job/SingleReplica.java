@@ -33,6 +33,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Examines a partition of which only one replica was given. That replica is enough to show a marker
@@ -47,6 +48,25 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
    */
   public Optional<PartitionDraft> examine(GivenBrokers given) {
     return examine(given, (draft, replica) -> {});
+  }
+
+  /**
+   * For a fetched replica in which {@link #examine} has found nothing. Once the cleaner has removed
+   * the records, only the metadata log shows that their marker was skipped.
+   */
+  public Optional<NotExamined> doubtWithoutMetadata() {
+    TopicPartition partition = source.partition();
+    if (source.logDir().fetched().isEmpty()
+        || witnesses.latestTopic(partition).isPresent()
+        || witnesses.transactionUseIn(partition) != TransactionUse.IN_PARTITION) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NotExamined(
+            null,
+            Shown.partition(partition),
+            "transactions write to its only replica, which can lose a marker while its broker is down. Only the metadata log shows such a time: add --bootstrap-controller",
+            true));
   }
 
   /** Adds to the draft what needs the opened replica. */

@@ -176,11 +176,11 @@ public final class RequestResolver {
     if (brokers.size() < 2 && !fetched.isAnyUnread() && !scope.hasOtherResults()) {
       if (failures.isEmpty() && !brokers.isEmpty()) {
         onlyOneBroker =
-            brokers
-                    .get(0)
-                    .nodeId()
-                    .map(id -> "all directories belong to one broker (node id " + id + ")")
-                    .orElse("all directories belong to one broker")
+            (fetched.manifests().isEmpty()
+                    ? "all directories belong to"
+                    : "the selected partitions are all on")
+                + " one broker"
+                + brokers.get(0).nodeId().map(id -> " (node id " + id + ")").orElse("")
                 + "; a comparison needs at least two";
         failures.add(onlyOneBroker);
         collect(brokers.get(0));
@@ -604,12 +604,19 @@ public final class RequestResolver {
         + " has it; nothing to compare";
   }
 
-  private static NotExamined heldAlone(ReplicaSource only) {
-    return new NotExamined(
-        only.name(),
-        Shown.partition(only.partition()),
-        "none of the other directories has it",
-        false);
+  /** The first screen names it if --topic has asked for it. */
+  private NotExamined heldAlone(ReplicaSource only) {
+    NotExamined note =
+        new NotExamined(
+            only.name(),
+            Shown.partition(only.partition()),
+            fetched.manifests().isEmpty()
+                ? "none of the other directories has it"
+                : "it has no other replica to compare",
+            false);
+    return selection.topicGlobs().isEmpty()
+        ? note
+        : note.withCause(NotExamined.Cause.LEFT_OUT_INPUT);
   }
 
   /** After {@link #resolve}: the wanted partitions of which only one replica was given. */

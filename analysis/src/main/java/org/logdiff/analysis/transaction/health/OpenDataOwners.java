@@ -105,6 +105,17 @@ final class OpenDataOwners {
     return match().owners().stream().noneMatch(this::hasEnded);
   }
 
+  /** Whether the data can belong to a transaction whose Ongoing entry was replaced undecided. */
+  boolean mayBeDropped() {
+    return match().owners().stream()
+        .anyMatch(each -> each.hasEntries() && each.isCommit() == null && hasEnded(each));
+  }
+
+  /** Whether the coordinator has decided the last of them, and never noted that it is complete. */
+  boolean isLeftIncomplete() {
+    return match().lastDecided().filter(each -> !each.times().isComplete()).isPresent();
+  }
+
   /** The entries that follow an Ongoing one may be gone. */
   private boolean hasEnded(LoggedTransaction owner) {
     if (!owner.hasEntries()) {

@@ -208,6 +208,14 @@ public record Outlook(
     return !lost.isEmpty() && lost.get(lost.size() - 1).offsets().last() < data.lastOffset();
   }
 
+  /**
+   * Whether the records' outcome is gone with the coordinator's entries. A coordinator can lose a
+   * transactional id after it has acknowledged the commit (KAFKA-18137).
+   */
+  public boolean isForgottenOutcome() {
+    return reason == Reason.FORGOTTEN && isCommitted == null && data.records() > 0;
+  }
+
   public Outlook endedBy(boolean isCommit) {
     return with(reason, isCommit, isAbandoned);
   }
@@ -295,6 +303,7 @@ public record Outlook(
               .with(Fact.HAS_NO_COORDINATOR, reason == Reason.NO_COORDINATOR)
               .with(Fact.EPOCH_IS_EXHAUSTED, reason == Reason.EPOCH_EXHAUSTED)
               .with(Fact.DATA_CAME_LATE, reason == Reason.LATE_DATA)
+              .with(Fact.MAY_BE_COMMITTED, isForgottenOutcome())
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
           stuck

@@ -141,7 +141,8 @@ record OutlookFacts(
     boolean seemsLost = mayBeLost && isProbablyNewerThan(completedMs);
     if (owners.isMarkerDue()) {
       // The metadata log may have been copied later than the partition, so it blames no replica.
-      return seemsLost && !isSurelyNewerThan(completedMs)
+      // No marker is on its way if another entry has replaced the Prepare (KAFKA-18137).
+      return (seemsLost || owners.isLeftIncomplete()) && !isSurelyNewerThan(completedMs)
           ? Fate.BEYOND_COPY
           : fateIfWrittenAt(completedMs);
     }

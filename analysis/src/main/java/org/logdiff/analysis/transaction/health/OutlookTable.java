@@ -34,7 +34,9 @@ final class OutlookTable {
           byFate(
               Reason.LATE_DATA,
               Fate.NONE_DUE,
-              it -> it.data().epochOfMarkerBefore() == it.data().firstEpoch()),
+              it ->
+                  it.data().epochOfMarkerBefore() == it.data().firstEpoch()
+                      && !it.owners().mayBeDropped()),
           byFate(Reason.NOT_RUNNING, Fate.NONE_DUE),
           coordinated(Reason.COORDINATOR_OFFLINE, CoordinatorState::isDown),
           coordinated(Reason.BELOW_MIN_ISR, it -> !it.refusingIsrs().isEmpty()),

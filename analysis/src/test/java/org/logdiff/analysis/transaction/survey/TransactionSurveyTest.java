@@ -1281,11 +1281,31 @@ class TransactionSurveyTest {
     assertOutlook(Reason.NO_ENTRY, ASK, broker.allStatePartitions());
     // Kafka's default number of partitions need not be this cluster's.
     assertOutlook(Reason.NO_ENTRY, ASK, broker.allCoordinatorsGoOn(300));
-    assertOutlook(Reason.FORGOTTEN, COMPARE_AND_ABORT, broker.withMetadataLog());
+    // The entries of a commit can be gone too.
+    assertOutlook(
+        Reason.FORGOTTEN,
+        List.of(Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS),
+        broker.withMetadataLog());
+    assertFalse(
+        steps(Comparison.resultOf(compare(broker)).plan())
+            .contains(ClusterAction.ABORT_TRANSACTION));
     assertOutlook(
         Reason.NO_ENTRY,
         ASK,
         new WrittenBroker().data(0, 11).coordinatorGoesOn(5).allStatePartitions());
+  }
+
+  @Test
+  void theDataOfAReplacedOngoingEntryIsNotCalledLate() throws IOException {
+    WrittenBroker broker = ended(true).entry(ONGOING, 0, 100).data(0, 101).forgets(110);
+    assertOutlook(
+        Reason.NOT_RUNNING, COMPARE_AND_ABORT, broker.coordinatorGoesOn(200).goesOn(HOUR));
+  }
+
+  @Test
+  void noMarkerIsOnItsWayAfterAReplacedPrepareEntry() throws IOException {
+    WrittenBroker broker = begun(0).entry(PREPARE_COMMIT, 0, 12).forgets(13).running();
+    assertEquals(Reason.ENDED_AFTER_COPY, survey(broker).blocked().get(0).worst().reason());
   }
 
   @Test

@@ -277,13 +277,23 @@ final class WrittenBroker {
             seconds + 0.2);
   }
 
+  /** The coordinator has lost the transactional id, and gives it a new producer id. */
+  WrittenBroker forgets(double seconds) {
+    return entry("id-" + PRODUCER, PRODUCER + 100, TransactionStatus.EMPTY, 0, seconds);
+  }
+
   WrittenBroker entry(long producerId, TransactionStatus status, int epoch, double seconds) {
+    return entry("id-" + producerId, producerId, status, epoch, seconds);
+  }
+
+  private WrittenBroker entry(
+      String id, long producerId, TransactionStatus status, int epoch, double seconds) {
     boolean isEmpty = status == TransactionStatus.EMPTY;
     states.state(
         nextStateOffset++,
         ms(seconds),
         new TransactionLogRecord.State(
-            "id-" + producerId,
+            id,
             (short) 1,
             producerId,
             -1,
