@@ -29,7 +29,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
  *   <li>Known: the topic sets none, and the broker has logged its own value before the outage.
  *   <li>Known: the operator states it with {@code --config K=V}.
  *   <li>Seen later, so it may have been raised: in the broker's properties file, in its answer, at
- *       its next start, or by {@link DeleteHorizons}.
+ *       its next start, or by {@code DeleteHorizons}.
  *   <li>Only likely: Kafka's default.
  * </ul>
  *
