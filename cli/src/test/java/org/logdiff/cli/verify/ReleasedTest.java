@@ -20,9 +20,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.cli.ProduceProgram;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
@@ -46,6 +52,9 @@ import org.logdiff.samples.Samples;
 
 /**
  * What a release has offered and written goes on working. {@code tools/record-release} records it.
+ *
+ * <p>A report of the same build must agree in every sentence. So if reports fail here for their
+ * wording, {@code build.properties} in {@code cli/target/classes} still names a recorded commit.
  */
 @Tag(Effort.SLOW)
 class ReleasedTest {
@@ -98,6 +107,14 @@ class ReleasedTest {
 
   static List<Path> disputedKeys() throws IOException {
     return recorded("disputed-keys.jsonl");
+  }
+
+  static List<Path> savedTransactions() throws IOException {
+    return recorded("saves/transaction/foo-0.1000-2.jsonl");
+  }
+
+  static List<Path> savedTails() throws IOException {
+    return recorded("saves/tails/foo-0");
   }
 
   static List<Path> slimCopies() throws IOException {
@@ -423,6 +440,93 @@ class ReleasedTest {
     Set<String> gone = fields(documents(Files.readString(file)));
     gone.removeAll(fields(documents(today)));
     assertEquals(Set.of(), gone);
+  }
+
+  /** Once the cleaner has run, such a save is the only copy of what a wrong marker has cost. */
+  @ParameterizedTest
+  @MethodSource("savedTransactions")
+  void aSavedTransactionUndoesEitherWrongMarker(Path saved, @TempDir Path work) throws Exception {
+    Path replaced = saved.resolveSibling("foo-0.1000-2.replaced.jsonl");
+    try (ProduceProgram program = new ProduceProgram(work)) {
+      assertEquals(
+          List.of("ghost=never committed", "balance=999", "address=null", "order-7=paid"),
+          produced(program, saved, null, servedAsIn(replaced)));
+      assertEquals(
+          List.of("balance=100", "address=Main Street 1"),
+          produced(program, replaced, saved, servedAsIn(saved)));
+    }
+  }
+
+  private static List<String> produced(
+      ProduceProgram program, Path file, Path undone, List<ConsumerRecord<byte[], byte[]>> log)
+      throws ReflectiveOperationException {
+    Map<String, String> compacted = Map.of("cleanup.policy", "compact", "retention.ms", "-1");
+    return program.run(file, undone, compacted, log).stream()
+        .map(record -> text(record.key()) + "=" + text(record.value()))
+        .toList();
+  }
+
+  private static String text(byte[] bytes) {
+    return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  private static byte[] bytes(JsonNode text) {
+    return text.isNull() ? null : text.asText().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** A log that has exactly the records of an export. */
+  private static List<ConsumerRecord<byte[], byte[]>> servedAsIn(Path export) throws IOException {
+    return documents(Files.readString(export)).stream()
+        .map(
+            line ->
+                new ConsumerRecord<>(
+                    "foo",
+                    0,
+                    line.get("offset").asLong(),
+                    line.get("timestamp").asLong(),
+                    TimestampType.CREATE_TIME,
+                    0,
+                    0,
+                    bytes(line.get("key")),
+                    bytes(line.get("value")),
+                    new RecordHeaders(),
+                    Optional.of(0)))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("savedTransactions")
+  void savedTransactionsKeepTheirFileNamesAndFields(Path saved, @TempDir Path out)
+      throws IOException {
+    succeeding(
+        "export",
+        "samples/captured/lost-abort-marker-tv2-killed",
+        "--transaction=foo-0:1000:2",
+        "--out=" + out);
+    try (Stream<Path> files = Files.list(saved.getParent())) {
+      for (Path file : files.toList()) {
+        Set<String> gone = fields(documents(Files.readString(file)));
+        gone.removeAll(fields(documents(Files.readString(out.resolve(file.getFileName())))));
+        assertEquals(Set.of(), gone);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("savedTails")
+  void aSavedTailGivesTheRecordsThatTheStartHasTruncated(Path tail) throws IOException {
+    List<JsonNode> records = documents(succeeding("export", tail.toString(), "--skip-open"));
+    assertEquals(
+        List.of("2 color=green", "3 user-17=anna@example.org"),
+        records.stream()
+            .map(
+                line ->
+                    "%s %s=%s"
+                        .formatted(
+                            line.get("offset"),
+                            line.get("key").asText(),
+                            line.get("value").asText()))
+            .toList());
   }
 
   @ParameterizedTest
