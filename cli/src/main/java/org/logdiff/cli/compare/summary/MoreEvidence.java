@@ -48,21 +48,24 @@ final class MoreEvidence {
 
   /** A plan that ends with a question says itself where the history is. */
   private static Optional<String> history(List<PlacedFinding> losses) {
-    List<PlacedFinding> undated =
-        losses.stream()
-            .filter(placed -> placed.assessment().question().isEmpty())
-            .filter(
-                placed -> placed.finding().timeline().stream().noneMatch(TimelineEntry::isAbsence))
-            .filter(
-                placed -> placed.assessment().facts().comparison().premises().brokerLogs() == null)
-            .toList();
-    return undated.isEmpty() ? Optional.empty() : Optional.of(hint(undated));
+    return losses.stream()
+        .filter(placed -> placed.assessment().question().isEmpty())
+        .filter(placed -> placed.finding().timeline().stream().noneMatch(TimelineEntry::isAbsence))
+        .filter(placed -> placed.assessment().facts().comparison().premises().brokerLogs() == null)
+        .findFirst()
+        .map(loss -> history(loss, losses));
   }
 
-  private static String hint(List<PlacedFinding> undated) {
-    Assessment partition = undated.get(0).assessment();
+  /** The time is the one that the account of this broker's losses names. */
+  private static String history(PlacedFinding loss, List<PlacedFinding> all) {
+    Assessment partition = loss.assessment();
+    List<Finding> own =
+        all.stream()
+            .map(PlacedFinding::finding)
+            .filter(each -> each.replica().equals(loss.finding().replica()))
+            .toList();
     String period =
-        new WrittenTimes(undated.stream().map(PlacedFinding::finding).toList())
+        new WrittenTimes(own)
             .narrowest()
             .map(first -> " that reach back to " + Times.readable(first.fromMs()) + ".")
             .orElse(" that cover it.");
