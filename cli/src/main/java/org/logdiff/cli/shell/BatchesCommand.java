@@ -17,7 +17,13 @@ import picocli.CommandLine.Parameters;
 
 /** Lists batches from the current offset on, page by page, without moving. */
 abstract class BatchesCommand extends SessionCommand {
-  private static final int LINES_ON_SCREEN = 20;
+  private static final int LINES_ON_UNKNOWN_SCREEN = 20;
+
+  /** For the headings, the legend, the hints and the prompt, so that the pager need not stop. */
+  private static final int OTHER_LINES = 6;
+
+  /** {@code inspect} also names the directory and the segments. */
+  private static final int OTHER_LINES_OF_ONE_REPLICA = 10;
 
   @Parameters(
       arity = "0..1",
@@ -165,9 +171,15 @@ abstract class BatchesCommand extends SessionCommand {
     if (count != null) {
       return count;
     }
-    return session().console().outIsTerminal() && !session().isRedirected()
-        ? Math.max(1, LINES_ON_SCREEN / (form == Form.SHORT ? 1 : replicas))
-        : Integer.MAX_VALUE;
+    if (!session().console().outIsTerminal() || session().isRedirected()) {
+      return Integer.MAX_VALUE;
+    }
+    int rows = session().rows();
+    int lines =
+        rows == 0
+            ? LINES_ON_UNKNOWN_SCREEN
+            : rows - (replicas == 1 ? OTHER_LINES_OF_ONE_REPLICA : OTHER_LINES);
+    return Math.max(1, form == Form.SHORT ? lines : lines / replicas);
   }
 
   /** Somebody who asks for another form wants to see the rows on the screen in that form. */

@@ -44,6 +44,7 @@ final class Session {
   private final Set<String> unread = new HashSet<>();
   private Supplier<List<String>> history = () -> List.copyOf(lines);
   private IntSupplier columns = () -> console.printable().lineColumns();
+  private IntSupplier rows = () -> 0;
 
   /** Returns the user's answer to a question; empty if nobody can be asked. */
   private Optional<UnaryOperator<String>> asker = Optional.empty();
@@ -119,9 +120,15 @@ final class Session {
     return columns.getAsInt();
   }
 
-  /** Somebody knows how wide the terminal is. */
-  void measureBy(IntSupplier measure) {
-    columns = measure;
+  /** How many rows the terminal has now; 0 if that is not known. */
+  int rows() {
+    return rows.getAsInt();
+  }
+
+  /** Somebody knows the size of the terminal. */
+  void measureBy(IntSupplier width, IntSupplier height) {
+    columns = width;
+    rows = height;
   }
 
   /** The session has a terminal whose screen can be cleared. */

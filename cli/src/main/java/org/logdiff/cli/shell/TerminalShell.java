@@ -41,7 +41,7 @@ final class TerminalShell {
   /** Runs commands until the user leaves. */
   int run(Session session, LineRunner runner, Optional<Path> historyFile) {
     LineReader reader = reader(session, runner, historyFile);
-    session.measureBy(this::width);
+    session.measureBy(this::width, terminal::getHeight);
     session.console().layOutComplaintsBy(text -> String.join("\n", Wrapping.of(text, width())));
     session.clearScreenWith(this::clearScreen);
     session.askWith(question -> ask(reader, question));

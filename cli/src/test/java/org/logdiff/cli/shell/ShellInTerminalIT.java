@@ -106,6 +106,15 @@ class ShellInTerminalIT {
   }
 
   @Test
+  void aPageOfBatchesNeedsNoPager() throws IOException {
+    try (Tmux tmux = shell(SAMPLE, 80, 9, "")) {
+      tmux.type("clear; cd foo-0; batches");
+      tmux.press("foo-0>", "Enter");
+      assertTrue(tmux.screen().contains("for the next page"), tmux.screen());
+    }
+  }
+
+  @Test
   void clearLeavesOnlyThePrompt() throws IOException {
     try (Tmux tmux = shell(SAMPLE, 80, 24, "")) {
       tmux.type("clear; cd foo-0");
