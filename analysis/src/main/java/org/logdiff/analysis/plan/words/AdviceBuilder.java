@@ -74,6 +74,11 @@ final class AdviceBuilder {
     return this;
   }
 
+  /** For a title whose every condition guards data: it stands in full below this line. */
+  AdviceBuilder headed(String text) {
+    return inShort(text, title + ".");
+  }
+
   /** Says how the saved content is put back. */
   AdviceBuilder toUndo(String text, Command... commands) {
     say(text, commands);

@@ -17,6 +17,7 @@ record ElectionWords(Subject subject) {
     Command describe = TOOLS.describe(subject.topicNames());
     AdviceBuilder advice =
         new AdviceBuilder(title(election))
+            .headed("Elect a replica with all records")
             .sayIf(
                 !election.perhapsRunning().isEmpty(),
                 "The files do not show whether Kafka still runs on "

@@ -32,7 +32,7 @@ record KeyRepairWords(Subject subject) {
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
         .say(
-            "Save the keys that differ, from whole copies. If yours are older than the pause, give the backup's directories instead"
+            "Save the keys that differ, from whole copies. If yours are older than the backup, give its directories instead"
                 + (saving.text().contains("--also-decided") ? "." : ", and add --also-decided."),
             saving)
         .say(

@@ -39,17 +39,19 @@ record LostOnAllWords(Subject subject) {
   Advice correct() {
     boolean hasOrdinaryTopic =
         subject.targets(Provision.CORRECT_COMMITTED_OFFSETS).size() < subject.targets().size();
+    String task =
+        (isAny(Fact.REPLACED_BY_COMMIT) || isAny(Fact.REPLACED_BY_ABORT)
+                ? (subject.findings().stream()
+                        .anyMatch(each -> KindTable.of(each).lack().isKnownMarker())
+                    ? "correct the saved records of "
+                    : "check the saved records of ")
+                : "check whether their consumers lack records of ")
+            + subject.partitions();
     return new AdviceBuilder(
             "Have the applications' teams "
-                + (isAny(Fact.REPLACED_BY_COMMIT) || isAny(Fact.REPLACED_BY_ABORT)
-                    ? (subject.findings().stream()
-                            .anyMatch(each -> KindTable.of(each).lack().isKnownMarker())
-                        ? "correct the saved records of "
-                        : "check the saved records of ")
-                    : "check whether their consumers lack records of ")
-                + subject.partitions()
+                + task
                 + (subject.isBrief() ? "" : "; no rebuild or marker helps"))
-        .inShort("Have the applications' teams check the records of " + subject.partitions())
+        .inShort("Have the teams " + task)
         .sayIf(
             subject.findings().stream()
                 .anyMatch(each -> !KindTable.of(each).lack().isKnownMarker()),

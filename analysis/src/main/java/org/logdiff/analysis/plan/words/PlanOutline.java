@@ -124,7 +124,7 @@ public final class PlanOutline {
     return step.actions().stream().allMatch(action -> action.type() == type);
   }
 
-  /** With the first title that fits, or else with the last. */
+  /** With the first title that fits, or else with the shortest, and the saves below it. */
   private static Line line(Plan.Step step, String number) {
     String lead = SaveWords.lead(step, true);
     int room = LINE_CHARACTERS - lead.length() - (number.length() - 1);
@@ -134,6 +134,10 @@ public final class PlanOutline {
       return new Line(lead + whole, "", step, number);
     }
     Advice.ShortTitle title = shortTitle(step, room);
+    if (title.text().length() > room && title.text().length() <= room + lead.length()) {
+      String first = "First " + PlanWords.asClause(lead);
+      return new Line(title.text(), (first + title.caution()).strip(), step, number);
+    }
     return new Line(lead + title.text(), title.caution(), step, number);
   }
 

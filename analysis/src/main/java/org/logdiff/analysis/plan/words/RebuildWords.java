@@ -355,7 +355,7 @@ record RebuildWords(Subject subject) {
         .ifFails(
             "If the copying must be throttled, use the script of --plan-script with --throttle BYTES_PER_SECOND.")
         .risk(
-            "With three replicas and min.insync.replicas=2, no further broker may fail meanwhile. The broker deletes its old log, and copies the leader's faults too."
+            "There is one replica fewer meanwhile, so a further failure can stop writes. The broker deletes its old log, and copies the leader's faults too."
                 + ifStatementIsFalse());
   }
 
@@ -573,7 +573,9 @@ record RebuildWords(Subject subject) {
 
   private String bytes() {
     OptionalLong bytes = subject.action().bytesToCopy();
-    return bytes.orElse(0) == 0 ? "" : " It copies about " + Figures.bytes(bytes.getAsLong()) + ".";
+    return bytes.orElse(0) == 0
+        ? ""
+        : " The broker copies about " + Figures.bytes(bytes.getAsLong()) + ".";
   }
 
   String title() {

@@ -164,6 +164,7 @@ record TransactionWords(Subject subject) {
                         ? "; if it is down, check it with logdiff start first"
                         : "; if it is down, check it with logdiff start, and start it")
                     : "; check those that are down with logdiff start, and start them"))
+        .headed("Restore the ISR that the transactions wait for")
         .say(
             "A transaction cannot end while its partition, or its partition of __transaction_state, has no leader or is below min.insync.replicas. "
                 + String.join(". ", states.subList(0, Math.min(states.size(), ISRS_NAMED)))
@@ -228,6 +229,7 @@ record TransactionWords(Subject subject) {
                         + subject.namedPartitions()
                         + " must stay hidden")
                 + ", stop their producer before it commits, but first check with logdiff txns --open on all topics that it has no later transaction after committed open records. Write no ABORT by hand")
+        .headed("Decide whether the producer must be stopped")
         .say(
             "They have not been committed. But their producer now runs a transaction in that partition, and one marker will end all of its open records. Its COMMIT would expose the old records. An abort by hand would hide the new ones, although the producer is told that they were committed.")
         .sayIf(isSuspected, MAY_BE_HEALTHY)
@@ -299,6 +301,7 @@ record TransactionWords(Subject subject) {
                 + (subject.has(Provision.RESTORE_JOB_BEFORE_TIMEOUT)
                     ? ". A stopped Flink job is the exception: restore it before the timeout, because that commits its checkpoint's records"
                     : ""))
+        .headed("Find out the outcome of the open transaction")
         .sayIf(
             subject.has(Provision.ADD_METADATA_LOG),
             "The metadata log may decide. So first repeat this run with whole log dirs, or with --bootstrap-controller for a running cluster, and follow that plan.")

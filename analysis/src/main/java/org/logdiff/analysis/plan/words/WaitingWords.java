@@ -12,6 +12,7 @@ record WaitingWords(Subject subject) {
             "Before you bring back any broker, ask the application's team about the first open records in "
                 + subject.namedPartitions()
                 + ". Kill a producer only if its old open records in all topics were aborted (logdiff txns --open lists them); otherwise have it begin the commit of its current transaction now, keep retrying, and begin no other")
+        .headed("Decide the open records before any broker returns")
         .say(subject.whereToFindProducers())
         .say(
             "One marker will end all open records of the producer, and can come as soon as the brokers are back. The COMMIT of a producer that is retrying would expose aborted records. An ABORT would hide committed records, and the coordinator writes one at once if the timeout has passed.")

@@ -294,7 +294,7 @@ public final class FrameworksTrial {
     // As in production, the cleaner comes hours after the write.
     stage.setTopic(STRICT.topic(), "min.compaction.lag.ms", "7200000");
     tools
-        .start("\"$LOGDIFF\" kafka1 kafka2 kafka3 --plan --remedy-script write.sh -p " + STRICT)
+        .start("\"$LOGDIFF\" kafka1 kafka2 kafka3 --verbose --remedy-script write.sh -p " + STRICT)
         .ends(1, "First stop the Streams applications careful, hasty and stopped");
     Running script = tools.start("sh write.sh \"$BOOTSTRAP_SERVER\"");
     boolean areStopped = false;
