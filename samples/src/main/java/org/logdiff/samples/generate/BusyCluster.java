@@ -26,6 +26,9 @@ final class BusyCluster {
   private static final int COMMIT_INTERVAL_MS = 100;
   private static final int HALF_OUTAGE_MS = 40_000;
 
+  /** Damage in a closed segment does not make a start unsafe, so a reassignment repairs it. */
+  private static final int SMALL_SEGMENT_BYTES = 4096;
+
   /** The default of metadata.max.idle.interval.ms. */
   private static final int NO_OP_INTERVAL_MS = 500;
 
@@ -49,8 +52,10 @@ final class BusyCluster {
             .mapToObj(each -> new LogDirFiles(options, each))
             .toList();
     internal = new InternalTopics(options, logDirs);
+    long segmentBytes =
+        options.shape() == Shape.BUSY_COPIED ? SMALL_SEGMENT_BYTES : options.segmentBytes();
     for (int partition = 0; partition < options.partitions(); partition++) {
-      foo.add(new EqualReplicas(logDirs, LogDirFiles.TOPIC, partition, options.segmentBytes()));
+      foo.add(new EqualReplicas(logDirs, LogDirFiles.TOPIC, partition, segmentBytes));
     }
   }
 
