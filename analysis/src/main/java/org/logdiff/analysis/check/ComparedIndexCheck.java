@@ -2,9 +2,7 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.replica.EvidenceKind;
@@ -24,19 +22,9 @@ import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * Runs {@link TransactionIndexCheck} on the batches that a comparison has collected, so that no log
- * is read again. A marker that a replica lacks is left to the comparison's own rules.
- *
- * @param topicId null if unknown
- * @param isCompacted by the settings, as far as they are known
- * @param gaps the offsets that no replica has
+ * is read again.
  */
-public record ComparedIndexCheck(
-    String partition,
-    String topicId,
-    boolean isCompacted,
-    EventTable events,
-    EventsByProducer byProducer,
-    OffsetRanges gaps) {
+public final class ComparedIndexCheck {
   private static final NotExamined NOT_COPIED =
       new NotExamined(
           null,
@@ -44,12 +32,43 @@ public record ComparedIndexCheck(
           "no copy has a .txnindex file, although transactions were aborted. If the brokers lack these files too, consumers get aborted records",
           false);
 
+  private final String partition;
+  private final String topicId;
+  private final boolean isCompacted;
+  private final EventTable events;
+  private final EventsByProducer byProducer;
+  private final OffsetRanges gaps;
+
+  /** Null if no replica has an ABORT. */
+  private ComparedAborts aborts;
+
+  /**
+   * @param topicId null if unknown
+   * @param isCompacted by the settings, as far as they are known
+   * @param gaps the offsets that no replica has
+   */
+  public ComparedIndexCheck(
+      String partition,
+      String topicId,
+      boolean isCompacted,
+      EventTable events,
+      EventsByProducer byProducer,
+      OffsetRanges gaps) {
+    this.partition = partition;
+    this.topicId = topicId;
+    this.isCompacted = isCompacted;
+    this.events = events;
+    this.byProducer = byProducer;
+    this.gaps = gaps;
+  }
+
   /**
    * @param notes takes what could not be examined
    */
   public List<Finding> findings(
       List<Replica> replicas, List<ReplicaRange> ranges, List<NotExamined> notes)
       throws IOException {
+    aborts = events.hasAborts() ? new ComparedAborts(events, ranges) : null;
     List<Finding> all = new ArrayList<>();
     boolean isAnyCopied =
         replicas.stream()
@@ -109,17 +128,16 @@ public record ComparedIndexCheck(
   /** One replica's own batches, in the order of its log. */
   private final class Replay implements TransactionIndexCheck.Log {
     private final int bit;
+    private final List<TransactionIndexCheck.Abort> own;
     private final ReplicaRange range;
     private final Replica replica;
     private final TransactionIndexCheck check;
-
-    /** By producer id, the first offset of each open transaction, the oldest first. */
-    private final Map<Long, Long> open = new LinkedHashMap<>();
 
     private int segment;
 
     Replay(int number, ReplicaRange range, ReplicaFindings findings) {
       bit = 1 << number;
+      own = aborts == null ? List.of() : aborts.of(number);
       this.range = range;
       replica = findings.context().replica();
       check = new TransactionIndexCheck(findings);
@@ -127,27 +145,9 @@ public record ComparedIndexCheck(
 
     void run() throws IOException {
       check.segment(0);
-      for (int i = 0; i < events.size(); i++) {
-        ProducerEvent event = events.get(i);
-        boolean isOwn = (event.mask() & bit) != 0;
-        if (event.kind() == ProducerEvent.Kind.DATA) {
-          if (isOwn && event.lastOffset() >= range.start()) {
-            open.putIfAbsent(event.producerId(), Math.max(event.firstOffset(), range.start()));
-          }
-          continue;
-        }
-        Long dataOffset = open.remove(event.producerId());
-        if (isOwn && event.kind() == ProducerEvent.Kind.ABORT && event.producerId() >= 0) {
-          reach(replica.segmentOf(event.firstOffset()));
-          check.abort(
-              new TransactionIndexCheck.Abort(
-                  event.producerId(),
-                  event.firstOffset(),
-                  event.lastTimestamp(),
-                  dataOffset == null ? WalkedLog.NONE : dataOffset,
-                  open.isEmpty() ? WalkedLog.NONE : open.values().iterator().next()),
-              this);
-        }
+      for (TransactionIndexCheck.Abort abort : own) {
+        reach(replica.segmentOf(abort.offset()));
+        check.abort(abort, this);
       }
       reach(replica.segments().size() - 1);
       check.endOfSegment(this);
@@ -169,9 +169,9 @@ public record ComparedIndexCheck(
 
     @Override
     public Optional<TransactionIndexCheck.Marker> markerBefore(TransactionIndexCheck.Abort abort) {
-      List<ProducerEvent> own = byProducer.batchesOf(abort.producerId());
-      for (int i = ProducerEvents.firstAbove(own, abort.offset() - 1) - 1; i >= 0; i--) {
-        ProducerEvent event = own.get(i);
+      List<ProducerEvent> batches = byProducer.batchesOf(abort.producerId());
+      for (int i = ProducerEvents.firstAbove(batches, abort.offset() - 1) - 1; i >= 0; i--) {
+        ProducerEvent event = batches.get(i);
         if ((event.mask() & bit) != 0 && event.kind().isEnd()) {
           return Optional.of(new TransactionIndexCheck.Marker(event.kind(), event.firstOffset()));
         }
