@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.plan.NeededStarts;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -110,6 +113,25 @@ class GeneratedShapesTest {
             .flatMap(p -> p.findings().stream())
             .filter(f -> f.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
             .count());
+  }
+
+  @Test
+  void theCopyOfABusyClusterLeavesTheStartToTheOperator() throws IOException {
+    GenerateReplicas.generate(
+        GenerateReplicas.options(
+            directory.toString(),
+            "--shape",
+            "busy-copied",
+            "--records",
+            "200",
+            "--producers",
+            "8"));
+    ComparisonRequest request =
+        new ComparisonRequest(
+            List.of(List.of(directory)), List.of("foo-0"), List.of(), 1, AMPLE_BYTES, 1);
+    Plan plan = Comparison.result(request, Progress.NONE).plan();
+    assertEquals(
+        List.of(2), new NeededStarts(plan).leftToOperator().stream().map(Broker::nodeId).toList());
   }
 
   private List<Path> generate(String shape, String codec, int partitions, boolean isLost)
