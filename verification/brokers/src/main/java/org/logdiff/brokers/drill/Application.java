@@ -21,6 +21,7 @@ import org.logdiff.brokers.drill.Ledger.Fate;
 /** Writes records in batches of five, and enters each into the ledger. */
 final class Application implements AutoCloseable {
   private static final int BATCH_RECORDS = 5;
+  static final int SUPERSEDED = 50;
 
   private final Ledger ledger;
   private final KafkaProducer<String, String> producer;
@@ -69,6 +70,24 @@ final class Application implements AutoCloseable {
                 fate));
       }
     }
+  }
+
+  /**
+   * Writes 50 keys twice, and enough other records to close their segments. Until the cleaner has
+   * removed the first 50 offsets, the judge finds those records twice.
+   */
+  void writeTwice(TopicPartition partition, Duration age) throws Exception {
+    for (int i = 0; i < SUPERSEDED; i++) {
+      writeOldValue(partition, i, age);
+    }
+    write(partition, SUPERSEDED + 30, age, Fate.SERVED);
+  }
+
+  /** Writes a value that the ledger does not have, for a key that is written again later. */
+  void writeOldValue(TopicPartition partition, int key, Duration age) throws Exception {
+    Future<RecordMetadata> sent = send(partition, age, partition + "/" + key, "x".repeat(80));
+    producer.flush();
+    sent.get();
   }
 
   /** Every third transaction is aborted. The producer must have a transactional id. */

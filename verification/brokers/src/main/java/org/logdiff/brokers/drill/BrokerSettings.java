@@ -13,6 +13,11 @@ final class BrokerSettings {
 
   static final String FIRST_CHECK_MS = "1000";
 
+  /** How long a broker keeps deleted files. Most drills have an hour, to save them at leisure. */
+  static final String DELETE_DELAY = "log.segment.delete.delay.ms";
+
+  static final String LONG_DELETE_DELAY_MS = "3600000";
+
   private static final String COMMON =
       """
       auto.create.topics.enable=false
@@ -25,7 +30,6 @@ final class BrokerSettings {
       log.cleaner.dedupe.buffer.size=2000000
       log.index.size.max.bytes=4096
       log.retention.check.interval.ms=1000
-      log.segment.delete.delay.ms=3600000
       offsets.topic.num.partitions=1
       offsets.topic.replication.factor=1
       replica.fetch.backoff.ms=200
@@ -62,6 +66,7 @@ final class BrokerSettings {
   private static Map<String, String> common(String further) {
     Map<String, String> settings = parse(COMMON + further);
     settings.put(FIRST_CHECK, FIRST_CHECK_MS);
+    settings.put(DELETE_DELAY, LONG_DELETE_DELAY_MS);
     return settings;
   }
 

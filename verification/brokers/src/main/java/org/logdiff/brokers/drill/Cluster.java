@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -138,6 +139,11 @@ final class Cluster implements AutoCloseable {
         () -> ids(List.copyOf(admin().describeCluster().nodes().get())).containsAll(ids));
   }
 
+  void restart(Server server) throws Exception {
+    stop(List.of(server));
+    startAll();
+  }
+
   void startAll() throws Exception {
     start(brokers);
     awaitInSync();
@@ -202,6 +208,33 @@ final class Cluster implements AutoCloseable {
           Thread.sleep(POLL_MS);
           return false;
         });
+  }
+
+  /**
+   * Waits until broker 1 has erased its deleted files, unless it keeps them for an hour.
+   *
+   * @throws IllegalStateException if a broker has exited, or has taken a log dir offline
+   */
+  void awaitDeletions() throws Exception {
+    if (!broker
+        .settings
+        .get(BrokerSettings.DELETE_DELAY)
+        .equals(BrokerSettings.LONG_DELETE_DELAY_MS)) {
+      await("the deleted files are erased", () -> !LogFiles.hasDeletedFiles(broker));
+    }
+    for (Server server : brokers) {
+      for (LogDirDescription logDir :
+          admin()
+              .describeLogDirs(List.of(server.id))
+              .descriptions()
+              .get(server.id)
+              .get()
+              .values()) {
+        if (logDir.error() != null) {
+          throw new IllegalStateException(server.name() + " has taken a log dir offline");
+        }
+      }
+    }
   }
 
   /** All partitions of all topics, Kafka's own too. */
@@ -308,7 +341,7 @@ final class Cluster implements AutoCloseable {
       assignment.put(partition, replicas.stream().map(server -> server.id).toList());
     }
     Map<String, String> config = BrokerSettings.parse(settings);
-    if (!config.containsKey("segment.bytes")) {
+    if (config.keySet().stream().noneMatch(name -> name.endsWith("segment.bytes"))) {
       // In Kafka 4.4, segment.bytes is at least 1 MiB.
       config.put(
           broker.release().version().startsWith("3.") ? "segment.bytes" : "internal.segment.bytes",
@@ -354,14 +387,23 @@ final class Cluster implements AutoCloseable {
 
   /** Changes settings of a topic, given as lines of the form {@code name=value}. */
   void configure(String topic, String settings) throws Exception {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    configure(new ConfigResource(ConfigResource.Type.TOPIC, topic), settings);
+  }
+
+  /** The same for the dynamic settings of a broker. */
+  void configure(Server server, String settings) throws Exception {
+    configure(
+        new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(server.id)), settings);
+  }
+
+  private void configure(ConfigResource resource, String settings) throws Exception {
     Map<String, String> wanted = BrokerSettings.parse(settings);
     List<AlterConfigOp> changes = new ArrayList<>();
     wanted.forEach(
         (key, value) ->
             changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
     await(
-        topic + " has " + wanted,
+        resource.name() + " has " + wanted,
         () -> {
           admin().incrementalAlterConfigs(Map.of(resource, changes)).all().get();
           return admin()
@@ -375,6 +417,13 @@ final class Cluster implements AutoCloseable {
                   .count()
               == wanted.size();
         });
+  }
+
+  /** Until broker 1 has removed all that {@link Application#writeTwice} has superseded. */
+  void awaitCompacted(TopicPartition partition) throws Exception {
+    await(
+        partition + " is compacted",
+        () -> !LogFiles.mayHave(broker, partition, Application.SUPERSEDED - 1));
   }
 
   /** Whether every closed segment that broker 1 has of a partition is in the tiered storage. */

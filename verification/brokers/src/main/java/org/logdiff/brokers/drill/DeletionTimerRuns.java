@@ -3,14 +3,8 @@ package org.logdiff.brokers.drill;
 import static org.logdiff.brokers.drill.PreparedClusters.ACCOUNTS;
 import static org.logdiff.brokers.drill.PreparedClusters.ORDERS;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.LogDirDescription;
 
 /**
  * A topic is deleted, and the running broker erases its directories after Kafka's default delay.
@@ -22,14 +16,22 @@ final class DeletionTimerRuns implements Mishap {
   /** For the broker to notice a failed log dir. */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
+  private final boolean asksStart;
   private String topic;
   private Instant deleted;
+
+  /**
+   * @param asksStart whether the operator asks if the running broker may be restarted, instead of
+   *     exporting the topic
+   */
+  DeletionTimerRuns(boolean asksStart) {
+    this.asksStart = asksStart;
+  }
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
     topic = scene.take(ORDERS, ACCOUNTS).topic();
-    scene.cluster.broker.settings.put(
-        "log.segment.delete.delay.ms", Long.toString(DELAY.toMillis()));
+    scene.cluster.broker.settings.put(BrokerSettings.DELETE_DELAY, Long.toString(DELAY.toMillis()));
     scene.cluster.startAll();
     scene.cluster.delete(topic);
     deleted = Instant.now();
@@ -37,32 +39,17 @@ final class DeletionTimerRuns implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    operator.topicWasDeletedAndNoBrokerMayStop(topic);
+    if (asksStart) {
+      operator.follow(operator.askStart(scene.cluster.broker));
+    } else {
+      operator.topicWasDeletedAndNoBrokerMayStop(topic);
+    }
   }
 
   @Override
   public void verify(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
     Instant due = deleted.plus(DELAY).plus(MARGIN);
-    cluster.await(
-        "the -delete directories are erased",
-        () -> Instant.now().isAfter(due) && !hasDeletedDirectory(cluster.broker.logDirs()));
-    int id = cluster.broker.id;
-    scene.expect(
-        cluster.admin().describeLogDirs(List.of(id)).descriptions().get(id).get().values().stream()
-            .map(LogDirDescription::error)
-            .allMatch(error -> error == null),
-        "a log dir went offline when the broker erased " + topic);
-  }
-
-  private static boolean hasDeletedDirectory(List<Path> logDirs) throws IOException {
-    for (Path logDir : logDirs) {
-      try (Stream<Path> entries = Files.list(logDir)) {
-        if (entries.anyMatch(entry -> entry.toString().endsWith("-delete"))) {
-          return true;
-        }
-      }
-    }
-    return false;
+    scene.cluster.await("the delay is over", () -> Instant.now().isAfter(due));
+    scene.cluster.awaitDeletions();
   }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -104,6 +105,10 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
       }
     }
 
+    List<String> steps = DrilledSteps.of(toString());
+    if (!steps.isEmpty() && !cluster.broker.isRunning()) {
+      cluster.broker.settings.put(BrokerSettings.DELETE_DELAY, "1000");
+    }
     Operator operator = new Operator(scene);
     for (Mishaps mishap : mishaps) {
       happening.get(order.indexOf(mishap)).respond(scene, operator);
@@ -116,7 +121,20 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
     for (Mishap mishap : happening) {
       mishap.verify(scene);
     }
+    if (!steps.isEmpty()) {
+      verify(steps, scene, operator);
+    }
     return verdict;
+  }
+
+  /** Makes the drill's row of {@link DrilledSteps} true, or fails. */
+  private static void verify(List<String> steps, Scene scene, Operator operator) throws Exception {
+    scene.cluster.awaitDeletions();
+    Set<String> advised = operator.stepsStillAdvised();
+    for (String step : steps) {
+      scene.expect(scene.carriedOut.contains(step), "the drill has not carried out " + step);
+      scene.expect(!advised.contains(step), "logdiff still advises " + step);
+    }
   }
 
   @Override

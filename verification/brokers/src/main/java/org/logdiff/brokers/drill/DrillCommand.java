@@ -19,7 +19,8 @@ public final class DrillCommand {
              tools/drill --list
 
       WHAT is SETUP for all mishaps and N pairs (default 5) on that setup, SETUP/pairs for only the
-      pairs, or SETUP/MISHAP[+MISHAP][@SEED] for one drill. Without it, all usual setups are drilled.
+      pairs, SETUP/MISHAP[+MISHAP][@SEED] for one drill, or steps for the drills that carry out each
+      kind of step. Without it, all usual setups are drilled.
       --jobs says how many drills run at once (default 2).
       """;
 
@@ -55,7 +56,9 @@ public final class DrillCommand {
       List<String> own = new ArrayList<>(arguments);
       own.remove(1);
       trial.get().program().main(own.toArray(String[]::new));
-      return 0;
+      List<String> leftOut = DrilledSteps.leftOutBy(trial.get().name());
+      leftOut.forEach(step -> System.out.println("FAILED: the trial has not carried out " + step));
+      return leftOut.isEmpty() ? 0 : 1;
     }
     Map<String, Integer> options = new HashMap<>(Map.of("--pairs", 5, "--seed", 1, "--jobs", 2));
     List<Drill> drills;
@@ -90,7 +93,9 @@ public final class DrillCommand {
     int seed = options.get("--seed");
     List<Drill> drills = new ArrayList<>();
     for (String what : wanted.isEmpty() ? Setup.USUAL : wanted) {
-      if (what.endsWith("/pairs")) {
+      if (what.equals("steps")) {
+        DrilledSteps.drills().forEach(name -> drills.add(Drill.named(name, seed)));
+      } else if (what.endsWith("/pairs")) {
         drills.addAll(Matrix.pairs(Setup.named(what.replace("/pairs", "")), pairs, seed));
       } else if (what.contains("/")) {
         drills.add(Drill.named(what, seed));

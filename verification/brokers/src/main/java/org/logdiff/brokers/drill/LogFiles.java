@@ -62,6 +62,32 @@ final class LogFiles {
     return entries;
   }
 
+  static boolean hasDeletedFiles(Server broker) throws IOException {
+    for (Path entry : entries(broker)) {
+      if (entry.toString().endsWith("-delete") || !list(entry, ".deleted").isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a segment of the partition has a record at this offset; true while it is replaced. */
+  static boolean mayHave(Server broker, TopicPartition partition, long offset) {
+    try {
+      for (Path segment : segments(broker, partition)) {
+        if (batches(segment).stream()
+            .anyMatch(
+                batch ->
+                    batch.first() <= offset && offset <= batch.last() && batch.records() > 0)) {
+          return true;
+        }
+      }
+      return !list(directory(broker, partition).orElseThrow(), ".swap").isEmpty();
+    } catch (IOException e) {
+      return true; // the cleaner has just replaced a segment
+    }
+  }
+
   /** The partition whose records a directory has, also if Kafka has set it aside. */
   static Optional<TopicPartition> partitionOf(Path directory) {
     Matcher name = PARTITION_DIRECTORY.matcher(directory.getFileName().toString());
@@ -76,6 +102,14 @@ final class LogFiles {
         .map(logDir -> logDir.resolve(partition.toString()))
         .filter(Files::isDirectory)
         .findFirst();
+  }
+
+  /** A log dir that does not have the partition. */
+  static Path otherLogDir(Server broker, TopicPartition partition) {
+    return broker.logDirs().stream()
+        .filter(logDir -> !Files.isDirectory(logDir.resolve(partition.toString())))
+        .findFirst()
+        .orElseThrow();
   }
 
   static List<Path> segments(Server broker, TopicPartition partition) throws IOException {

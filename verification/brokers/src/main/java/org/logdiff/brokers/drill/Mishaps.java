@@ -26,12 +26,18 @@ enum Mishaps {
   TOPIC_DELETED(() -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS)),
   TOPIC_DELETED_WHILE_UP(
       () -> new TopicDeleted(ORDERS, ACCOUNTS, PAYMENTS, EVENTS), Need.RUNNING, Need.ALONE),
-  DELETION_TIMER_RUNS(DeletionTimerRuns::new, Need.RUNNING, Need.ALONE),
+  DELETION_TIMER_RUNS(() -> new DeletionTimerRuns(false), Need.RUNNING, Need.ALONE),
+  DELETED_BEFORE_RESTART(
+      () -> new DeletionTimerRuns(true), Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
   REPLICATED_TOPIC_DELETED(() -> new TopicDeleted(INVOICES), Need.PEER, Need.INVOICES),
   RESTORE_FROM_BACKUP(RestoreFromBackup::new, Need.RUNNING, Need.ALONE),
   DELETED_DURING_BACKUP(() -> new DeletedDuringBackup(false), Need.RUNNING, Need.ALONE),
   RECREATED_DURING_BACKUP(() -> new DeletedDuringBackup(true), Need.RUNNING, Need.ALONE),
   RETENTION_OVERDUE(RetentionOverdue::new, Need.RUNNING, Need.ALONE, Need.FROM_3_9),
+  CLEANER_THROTTLED(CleanerThrottled::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
+  CLEANER_FAILED(CleanerFailed::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
+  LOG_DIRS_LITTERED(LogDirsLittered::new, Need.FROM_4_0, Need.JBOD, Need.ALONE),
+  DERIVED_FILES_WRONG(DerivedFilesWrong::new, Need.NEWEST_PLAIN, Need.ALONE),
   UPLOADS_SWITCHED_OFF(UploadsSwitchedOff::new, Need.TIERED, Need.KRAFT, Need.RUNNING, Need.ALONE),
   CORRUPT_TIERED_BATCH(CorruptTieredBatch::new, Need.TIERED),
   UNREPLICATED_TAIL(UnreplicatedTail::new, Need.PEER, Need.INVOICES),
@@ -80,6 +86,8 @@ enum Mishaps {
     FROM_3_9(setup -> !setup.release().equals("3.3")),
     BEFORE_4_0(setup -> setup.release().startsWith("3.")),
     FROM_4_0(setup -> !setup.release().startsWith("3.")),
+    /** For a mishap that is there to have its steps carried out, for which one setup is enough. */
+    NEWEST_PLAIN(setup -> setup.toString().equals("4.4")),
     /** The broker can be upgraded to Kafka 4.2, and needs no plugin there. */
     UPGRADABLE(setup -> setup.release().equals("3.9") && !setup.tiered()),
 

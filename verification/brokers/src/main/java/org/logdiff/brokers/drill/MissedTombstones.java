@@ -2,8 +2,6 @@ package org.logdiff.brokers.drill;
 
 import static org.logdiff.brokers.drill.PreparedClusters.PROFILES;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.brokers.server.Server;
 
@@ -26,23 +24,10 @@ final class MissedTombstones implements Mishap {
             // The cleaner needs a new segment for each of its two passes.
             application.write(PROFILES, 25);
             Thread.sleep(1000);
-            return lacks(peer, written.size()) && lacks(peer, last);
+            // Each tombstone had a batch of its own.
+            return !LogFiles.mayHave(peer, PROFILES, written.size())
+                && !LogFiles.mayHave(peer, PROFILES, last);
           });
-    }
-  }
-
-  /** Each tombstone had a batch of its own. */
-  private static boolean lacks(Server broker, long offset) {
-    try {
-      for (Path segment : LogFiles.segments(broker, PROFILES)) {
-        if (LogFiles.batches(segment).stream()
-            .anyMatch(batch -> batch.first() == offset && batch.records() > 0)) {
-          return false;
-        }
-      }
-      return LogFiles.list(LogFiles.directory(broker, PROFILES).orElseThrow(), ".swap").isEmpty();
-    } catch (IOException e) {
-      return false; // the cleaner has just replaced a segment
     }
   }
 

@@ -42,6 +42,11 @@ final class Operator {
 
   private final Map<Server, Answer> startAnswers = new HashMap<>();
 
+  /** The arguments of the runs that have examined the brokers' present files. */
+  private final Set<String> questions = new LinkedHashSet<>();
+
+  private boolean hasAskedStart;
+
   private final List<Scene.Act> afterNextStart = new ArrayList<>();
 
   /** The brokers that a plan has said to leave stopped, until a step starts them by name. */
@@ -156,7 +161,29 @@ final class Operator {
 
   /** "A disk is filling up", while the broker runs. */
   Answer diskFills(String topic) throws Exception {
-    return follow(ask("usage " + ownFiles(cluster.broker) + " --topic " + topic + " --plan"));
+    return diskFills(cluster.broker, "--topic " + topic);
+  }
+
+  Answer diskFills(Server broker, String options) throws Exception {
+    return follow(ask("usage " + ownFiles(broker) + " " + options + " --plan"));
+  }
+
+  /** "Is this broker's data intact?" */
+  void checkBroker() throws Exception {
+    follow(ask("check " + ownFiles(cluster.broker) + " --plan"));
+  }
+
+  /** Repeats each question about the brokers' files, and returns the ids of the steps. */
+  Set<String> stepsStillAdvised() throws Exception {
+    List<String> again = new ArrayList<>(questions);
+    if (hasAskedStart) {
+      again.add(startCommand(cluster.broker));
+    }
+    Set<String> advised = new HashSet<>();
+    for (String question : again) {
+      ask(question).steps().forEach(step -> advised.add(step.type()));
+    }
+    return advised;
   }
 
   /** "A disk is filling up", if the broker cannot start. */
@@ -382,6 +409,10 @@ final class Operator {
     Terminal.Result result = scene.terminal.run("logdiff " + arguments, Map.of());
     if (result.answers().isEmpty()) {
       throw new IllegalStateException("logdiff gives no answer: " + result.firstLine());
+    }
+    hasAskedStart |= arguments.startsWith("start ");
+    if (arguments.matches("(usage |check |txns )?kafka\\d.*")) {
+      questions.add(arguments);
     }
     scene.warnings.read(result.answers().get(0));
     return result.answers().get(0);

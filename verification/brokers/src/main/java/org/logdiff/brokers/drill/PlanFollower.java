@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,12 +84,8 @@ final class PlanFollower {
   }
 
   private void follow(Step step) throws Exception {
-    Scene.Act byHand = scene.byHand.remove(step.type());
-    if (byHand != null) {
-      scene.terminal.note("does that by hand");
-      byHand.run();
-      hasActed = true;
-      operator.forgetAnswers();
+    if (!step.has("stop")) {
+      doByHand(step);
     }
     decideFirst(step);
     List<Step.Instruction> instructions = step.instructions();
@@ -105,6 +102,16 @@ final class PlanFollower {
     }
 
     decideLast(step);
+  }
+
+  private void doByHand(Step step) throws Exception {
+    Scene.Act byHand = scene.byHand.remove(step.type());
+    if (byHand != null) {
+      scene.terminal.note("does that by hand");
+      byHand.run();
+      hasActed = true;
+      operator.forgetAnswers();
+    }
   }
 
   /** What the operator does at the beginning of the steps that leave a choice. */
@@ -134,7 +141,10 @@ final class PlanFollower {
     hasActed |= operation.type().startsWith("start") && !cluster.running().containsAll(brokers);
     switch (operation.type()) {
       case "keep-stopped" -> operator.keptStopped.addAll(brokers);
-      case "stop" -> stop(brokers);
+      case "stop" -> {
+        stop(step, brokers);
+        doByHand(step);
+      }
       case "start" -> operator.startUnlessRefused(brokers);
       case "start-in-order" -> {
         for (Server broker : brokers) {
@@ -165,10 +175,15 @@ final class PlanFollower {
     }
   }
 
-  private void stop(List<Server> brokers) throws Exception {
+  private void stop(Step step, List<Server> brokers) throws Exception {
     if (brokers.stream().anyMatch(Server::isRunning)) {
       cluster.awaitInSync();
       scene.terminal.note("stops " + brokers.stream().map(Server::name).toList());
+      if (step.type().equals("speed-up-cleaner")
+          && !brokers.get(0).endsAfterSignal(Duration.ofMinutes(1))) {
+        scene.terminal.note("kills it after a minute");
+        cluster.crash(brokers.get(0));
+      }
       cluster.stop(brokers);
       operator.forgetAnswers();
     }
@@ -213,9 +228,15 @@ final class PlanFollower {
     return broker(step.nodeId());
   }
 
-  /** A broker whose id the evidence does not show is the one that the mishap has hit. */
+  /**
+   * A broker whose id the evidence does not show, or shows wrongly, is the one that the mishap has
+   * hit.
+   */
   private Server broker(int nodeId) {
-    return nodeId > 0 ? cluster.brokers.get(nodeId - 1) : cluster.broker;
+    return cluster.brokers.stream()
+        .filter(each -> each.id == nodeId)
+        .findAny()
+        .orElse(cluster.broker);
   }
 
   private static Optional<Step.Operation> find(List<Step.Operation> operations, String type) {
@@ -386,6 +407,7 @@ final class PlanFollower {
   private void runOnHost(Server broker, Path logDir, String command) throws Exception {
     Map<String, String> variables = new HashMap<>();
     variables.put("BROKER_LOG_DIR", logDir.toString());
+    variables.put("BROKER_USER", Files.getOwner(logDir).getName());
     variables.put(
         "BROKER_LOG_DIRS",
         broker.logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));

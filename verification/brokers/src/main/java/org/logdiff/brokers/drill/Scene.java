@@ -66,6 +66,13 @@ final class Scene {
     return new Application(cluster, ledger);
   }
 
+  /** Ends the drill at once, so that it does not wait for the effect of a missing step. */
+  void requireCarriedOut(String... steps) {
+    if (!carriedOut.containsAll(List.of(steps))) {
+      throw new IllegalStateException("the plans lack one of " + List.of(steps));
+    }
+  }
+
   void expect(boolean holds, String otherwise) {
     if (!holds) {
       failures.add(otherwise);

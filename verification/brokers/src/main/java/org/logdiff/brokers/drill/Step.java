@@ -57,6 +57,10 @@ record Step(JsonNode json) {
         .toList();
   }
 
+  boolean has(String operation) {
+    return json.path("operations").findValuesAsText("type").contains(operation);
+  }
+
   /** The operations that come before the commands of an instruction. */
   List<Operation> operationsAt(int instruction) {
     return json.path("operations")

@@ -19,6 +19,7 @@ import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.drill.DrilledSteps;
 import org.logdiff.brokers.server.Server;
 import org.logdiff.brokers.stage.ClientProcess;
 import org.logdiff.brokers.stage.KeyValue;
@@ -112,6 +113,7 @@ public final class ApplicationTrial {
 
     worker.stop();
     worker.start();
+    DrilledSteps.carriedOut("restart-connect-workers");
     expect(false, hasOffset(), "the offset after the worker's restart");
     worker.ask("PUT", CONNECTOR + "resume", "");
     awaitEnd(LINES, 2 * ThreeLines.COUNT);
@@ -119,6 +121,7 @@ public final class ApplicationTrial {
     stopStreams();
     Files.move(state.resolve(StreamsApplication.ID), work.resolve("moved-state"));
     startStreams();
+    DrilledSteps.carriedOut("restore-streams-stores");
     expect("null", streams.ask("cart-1"), "the deleted key");
     expect("milk", streams.ask("cart-2"), "the other key");
     pass("without its state directory, Streams restores the store without the deleted key");

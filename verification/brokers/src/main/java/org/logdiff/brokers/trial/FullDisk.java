@@ -28,6 +28,7 @@ import org.logdiff.brokers.cluster.EvidenceCopy;
 import org.logdiff.brokers.cluster.FolderStorage;
 import org.logdiff.brokers.cluster.KraftNode;
 import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.drill.DrilledSteps;
 import org.logdiff.brokers.server.KafkaRelease;
 
 /**
@@ -114,7 +115,6 @@ public final class FullDisk {
     } finally {
       trial.node.kill();
     }
-    System.exit(0); // the clients' threads
   }
 
   private Path logDir() {
@@ -535,6 +535,7 @@ public final class FullDisk {
                 logDir);
           }
         }
+        DrilledSteps.carriedOut(action.get("type").asText());
       }
     }
     require(missing.isEmpty(), "the plan lacks " + missing);

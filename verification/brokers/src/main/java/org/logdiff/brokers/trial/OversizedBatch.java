@@ -14,6 +14,7 @@ import java.util.Map;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.drill.DrilledSteps;
 import org.logdiff.brokers.server.Server;
 import org.logdiff.brokers.stage.KeyValue;
 import org.logdiff.brokers.stage.OldTools;
@@ -62,6 +63,7 @@ public final class OversizedBatch {
           "the plan is " + usage.get("plan"));
       tools.setTopic(TOPIC, "max.message.bytes", "30000");
       restart(broker, tools);
+      DrilledSteps.carriedOut("raise-max-message-bytes");
       Waiting.until("it shrinks", Server.WAIT_MS, () -> FullDisk.logBytes(replica) < before);
       Thread.sleep(PATIENCE_MS / 10);
       System.out.printf(

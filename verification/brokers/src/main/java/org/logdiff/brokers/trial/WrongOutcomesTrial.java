@@ -28,6 +28,7 @@ import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.KraftNode;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.drill.DrilledSteps;
 import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 import org.logdiff.brokers.stage.Stage;
@@ -210,6 +211,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
         } else if (type.equals("stop-producer")) {
           control.fence(STOPPED.toString());
         }
+        DrilledSteps.carriedOut(type);
       }
     }
   }

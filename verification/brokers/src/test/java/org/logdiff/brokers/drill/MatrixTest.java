@@ -3,6 +3,7 @@ package org.logdiff.brokers.drill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,17 @@ class MatrixTest {
   @Test
   void thePrintedNameOfADrillRunsItAgain() {
     USUAL.forEach(drill -> assertEquals(drill, Drill.named(drill.toString(), 99)));
+  }
+
+  @Test
+  void theTableOfStepsNamesDrillsAsTheyPrintThemselvesAndTrialsThatExist() {
+    DrilledSteps.drills().forEach(name -> assertEquals(name, Drill.named(name, 99).toString()));
+    DrilledSteps.trials().forEach(name -> assertTrue(Trials.named(name).isPresent(), name));
+  }
+
+  @Test
+  void aTrialThatHasNotRunHasLeftItsStepsOut() {
+    assertEquals(List.of("raise-max-message-bytes"), DrilledSteps.leftOutBy("oversized-batch"));
   }
 
   @Test

@@ -1,0 +1,136 @@
+package org.logdiff.brokers.drill;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says for each step that changes something where it is carried out on real brokers. A drill or a
+ * trial fails unless it has carried out all steps of its row. A drill also fails if logdiff still
+ * advises one of them in the end.
+ */
+public final class DrilledSteps {
+  /** Where a step has no command, the mishap does what the step's sentences say. */
+  private static final Map<String, List<String>> DRILLS =
+      rows(
+          """
+          4.4/follower-stuck-at-damage@1      salvage replace-directory
+          4.4/topic-deleted@1                 start-replaced-brokers
+          4.4/deletion-timer-runs@1           save-deleted-topic create-topic produce-records
+          4.4/deleted-before-restart@1        save-discarded-directories recreate-topics
+          4.4/retention-lowered@1             restore-deleted-segments
+          4.4/stray-directory@1               restore-stray-directory
+          4.4/segment-touched@1               move-empty-segment
+          4.4/segments-linked@1               separate-linked-files
+          4.4/log-start-forgotten@1           find-wrong-file
+          4.4-jbod/disk-dropped@1             restore-missing-files
+          4.4-jbod/log-dirs-littered@1        move-foreign-directory move-mac-files move-checkpoint
+          4.4-jbod/log-dirs-littered@1        write-partition-metadata move-duplicate-directory
+          4.4-jbod/log-dirs-littered@1        move-future-directory move-quorum-state move-metadata-snapshot
+          4.4-jbod/log-dirs-littered@1        start-broker
+          4.4/derived-files-wrong@1           rebuild-indexes rebuild-leader-epochs move-producer-snapshot
+          4.4/derived-files-wrong@1           compact-schemas-topic
+          4.4/disk-full@1                     make-room
+          4.4/retention-overdue@1             restart-for-retention
+          4.4/cleaner-throttled@1             speed-up-cleaner
+          4.4/cleaner-failed@1                check-cleaner raise-record-limit
+          4.4-tiered/uploads-switched-off@1   enable-uploads
+          4.4/stopped-with-wrong-replica@1    move-leadership pause-compaction rebuild-on-disk
+          4.4/stopped-with-wrong-replica@1    resume-compaction restore-preferred-leaders
+          4.4/marker-lost-on-all-replicas@1   release-consumers
+          4.4/offsets-partitions-added@1      commit-offsets-again
+          3.9/log-end-compacted-away@1        append-record
+          3.9-zk/migration-skipped@1          migrate-first
+          """);
+
+  private static final Map<String, List<String>> TRIALS =
+      rows(
+          """
+          short-repair    rebuild-by-reassignment
+          skipped-markers hold-producer
+          wrong-outcomes  abort-transaction commit-transaction stop-producer
+          applications    restart-connect-workers restore-streams-stores
+          usage-remedies  divide-retention-bytes roll-for-retention enlarge-offset-map
+          usage-remedies  move-stray-directories move-foreign-files delete-records enable-deletion
+          usage-remedies  lower-dirty-ratio drop-compaction-lag roll-for-compaction
+          oversized-batch raise-max-message-bytes
+          """);
+
+  /** These need software that the drills do not have. */
+  public static final List<String> NEVER_RUN =
+      List.of("pause-reconciliation", "resume-reconciliation", "restart-schema-registry");
+
+  /** These could be staged. docs/internals/trials.md says what comes closest for each. */
+  public static final List<String> NOT_YET_DRILLED =
+      List.of(
+          """
+          write-keys write-for-consumers write-tombstones choose-values resend-keys
+          restore-stuck-consumers elect-complete-replica copy-log-tails finish-purge
+          start-in-order start-leaders-first restore-quorum replace-metadata-log
+          replace-metadata-snapshot move-bootstrap-checkpoint write-cluster-id use-last-release
+          enable-cleaner resume-uploads resume-metadata-snapshots correct-wrong-outcomes
+          ask-coordinator wait-for-transaction keep-committed-transaction raise-retention
+          turn-retention-off widen-isr catch-up move-deleted-segments check-consumer-groups
+          advance-high-watermark finish-log-dir-move limit-local-bytes restore-permissions
+          replace-voter move-clean-shutdown-file move-directory-of-other-topic
+          check-stray-directories find-missing-segments restore-segment-from-backup choose-replica
+          check-rewritten-keys ask-about-lost-records correct-producer-clock find-outcome
+          restore-isr check-coordinator decide-before-coordinator commit-before-coordinator
+          commit-later-transaction keep-shared-producer finish-two-phase-commit check-later-marker
+          format-new-disk remove-directory-id correct-log-start write-meta-properties
+          correct-properties restore-node-id write-to-roll limit-compaction-lag
+          """
+              .strip()
+              .split("\\s+", -1));
+
+  private static final Set<String> CARRIED_OUT_BY_TRIAL = ConcurrentHashMap.newKeySet();
+
+  private DrilledSteps() {}
+
+  private static Map<String, List<String>> rows(String table) {
+    Map<String, List<String>> rows = new LinkedHashMap<>();
+    for (String line : table.lines().toList()) {
+      List<String> words = List.of(line.split(" +", -1));
+      rows.computeIfAbsent(words.get(0), any -> new ArrayList<>())
+          .addAll(words.subList(1, words.size()));
+    }
+    return rows;
+  }
+
+  /** The steps that a drill or a trial carries out. */
+  public static Set<String> drilled() {
+    return Stream.of(DRILLS, TRIALS)
+        .flatMap(rows -> rows.values().stream())
+        .flatMap(List::stream)
+        .collect(Collectors.toSet());
+  }
+
+  static Set<String> drills() {
+    return DRILLS.keySet();
+  }
+
+  static Set<String> trials() {
+    return TRIALS.keySet();
+  }
+
+  /** A trial calls this when it has done what a step of a printed plan says. */
+  public static void carriedOut(String step) {
+    CARRIED_OUT_BY_TRIAL.add(step);
+  }
+
+  /** The steps of a trial's row that it has not carried out. */
+  static List<String> leftOutBy(String trial) {
+    return TRIALS.getOrDefault(trial, List.of()).stream()
+        .filter(step -> !CARRIED_OUT_BY_TRIAL.contains(step))
+        .toList();
+  }
+
+  static List<String> of(String drill) {
+    return DRILLS.getOrDefault(drill, List.of());
+  }
+}
