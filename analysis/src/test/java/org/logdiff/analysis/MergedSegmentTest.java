@@ -48,7 +48,7 @@ class MergedSegmentTest {
   }
 
   private static boolean isDoubted(Finding finding) {
-    return finding.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT);
+    return finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN);
   }
 
   private static PartitionReport compare(String history, long cleanedTo, boolean mayHaveRun) {

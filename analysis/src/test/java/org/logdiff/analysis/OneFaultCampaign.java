@@ -190,6 +190,18 @@ final class OneFaultCampaign {
     return rows.stream().distinct().toList();
   }
 
+  /** The files of the metadata log, by their paths within a log dir. */
+  static Map<String, byte[]> metadataOf(OneFault cluster, long untilMs) {
+    TopicConfig settings =
+        TopicConfig.standard().withDeleteRetentionMs(OneFault.DELETE_RETENTION_MS);
+    return NotedHistory.of(
+            new History(settings, 3, List.of()),
+            cluster.policy(),
+            cluster.controllerNotes(),
+            untilMs)
+        .files();
+  }
+
   static Result<ComparisonReport> compare(OneFault cluster, boolean hasMetadata) {
     cluster
         .served()
@@ -202,14 +214,7 @@ final class OneFaultCampaign {
     Map<String, byte[]> files = new HashMap<>(cluster.files());
     List<String> names = List.of("kafka1", "kafka2", "kafka3");
     if (hasMetadata) {
-      TopicConfig settings =
-          TopicConfig.standard().withDeleteRetentionMs(OneFault.DELETE_RETENTION_MS);
-      NotedHistory.of(
-              new History(settings, names.size(), List.of()),
-              cluster.policy(),
-              cluster.controllerNotes(),
-              cluster.nowMs())
-          .files()
+      metadataOf(cluster, cluster.nowMs())
           .forEach((path, bytes) -> names.forEach(name -> files.put(name + "/" + path, bytes)));
     }
     try (MemoryDirectory directory = new MemoryDirectory(files, cluster.nowMs())) {

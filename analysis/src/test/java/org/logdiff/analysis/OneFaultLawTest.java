@@ -30,6 +30,11 @@ class OneFaultLawTest {
   }
 
   @Test
+  void aSegmentThatWasRemovedEmptiedOrCut() {
+    holdsFor(Fault.ofFiles(true));
+  }
+
+  @Test
   void aMissedTombstoneOrMarkerOrNoFault() {
     holdsFor(Stream.concat(Fault.races(), Stream.of(Fault.NONE)));
   }

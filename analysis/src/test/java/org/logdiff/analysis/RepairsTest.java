@@ -249,6 +249,8 @@ class RepairsTest {
     Set<Precondition> untried = EnumSet.allOf(Precondition.class);
     // The model has one partition; WholeBrokerPlanTest and the drills have several.
     untried.remove(Precondition.START_SIMULATED);
+    // The model's copies are whole; RunningCopyLawTest and LostRangeTest have the others.
+    untried.remove(Precondition.FAULT_CONFIRMED);
     // The model has no marker by hand, and no plan that frees a disk.
     untried.removeAll(Set.of(Precondition.OUTCOME_CONFIRMED, Precondition.NO_DAMAGED_BATCH));
     for (Method test : RepairsTest.class.getDeclaredMethods()) {

@@ -37,7 +37,7 @@ class UnreadLinesTest {
   private static final String LOWERED =
       """
       replicas 2 | brokers 3 | retention 86400000 | j=1 | wait 3600000 | retention 1000 | wait 60000
-      k=1 | p1: begin k=- | kill 2 | p1: abort | p1: begin f=1 commit | f=7 | clean 1 | wait 1800000 | back 2
+      [k=1 z=1] | p1: begin k=- | kill 2 | p1: abort | p1: begin f=1 commit | f=7 | clean 1 | wait 1800000 | back 2
       f=2 | clean | kill 1 | f=3 | wait 172800000 | back 1 | f=5 | clean
       """;
 

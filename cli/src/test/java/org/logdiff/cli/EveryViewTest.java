@@ -635,7 +635,7 @@ class EveryViewTest {
     assertHas(firstPage(partition, "finding lost-commit-marker"), "How sure: certain; it follows");
     assertHas(
         partition.run("compare", "--markdown=-"),
-        "How sure: certain, unless Kafka's cleaner is faulty.");
+        "How sure: certain, unless Kafka's cleaner is faulty or a disk has lost files.");
   }
 
   private static List<String> wordsOf(TrueLoss truth, JsonNode facts) {

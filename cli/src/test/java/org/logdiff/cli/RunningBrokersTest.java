@@ -188,8 +188,8 @@ class RunningBrokersTest {
   @CsvSource({
     "tv0, log index, truncated between two batches",
     "tv2, log index, truncated between two batches",
-    "tv0, log index timeindex txnindex, nothing explains why",
-    "tv2, log index timeindex txnindex, nothing explains why"
+    "tv0, log index timeindex txnindex, as after the loss of a segment",
+    "tv2, log index timeindex txnindex, as after the loss of a segment"
   })
   void theComparisonDoubtsAFaultThatAReplacedSegmentExplains(
       String protocol, String oldSuffixes, String fault) throws IOException {
@@ -208,14 +208,14 @@ class RunningBrokersTest {
 
     String ofRunning =
         run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running").text();
-    assertTrue(ofRunning.contains(fault + ", unless the log cleaner replaced"), ofRunning);
-    assertTrue(ofRunning.contains("Check that the files of broker 2 were copied"), ofRunning);
+    assertTrue(ofRunning.contains(fault + ", unless the log changed while"), ofRunning);
+    assertTrue(ofRunning.contains("Check that the fault is on broker 2"), ofRunning);
     // The command check does not find a record that is missing between two segments.
     run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running", "--plan")
-        .assertIs(1, "repeat the logdiff command that gave this plan");
+        .assertIs(3, "repeat this command on a new copy", "If the fault is confirmed, rebuild");
     String ofCrashed = run("compare", other, copy, "-p", "foo-0", "--brokers-were", "down").text();
     assertTrue(ofCrashed.contains(fault), ofCrashed);
-    assertFalse(ofCrashed.contains("unless the log cleaner"), ofCrashed);
+    assertFalse(ofCrashed.contains("unless the log changed"), ofCrashed);
   }
 
   @ParameterizedTest

@@ -62,8 +62,8 @@ class SameCertaintyTest {
       })
   void aProbableLossIsNotStatedAsAFact(String file) throws IOException {
     String text = Files.readString(folder.resolve(file));
-    assertSays(screen, "is probably wrong", "probably missed");
-    assertSays(text, "probably missed");
+    assertSays(screen, "is probably wrong", "probably, ");
+    assertSays(text, file.endsWith(".md") ? "probably missed" : "probably, ");
     if (file.contains(".json")) {
       assertSays(
           text.replaceAll("\\s", ""),

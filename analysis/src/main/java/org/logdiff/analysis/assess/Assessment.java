@@ -12,6 +12,7 @@ import org.logdiff.analysis.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -174,6 +175,15 @@ public final class Assessment {
     return !placement().isKnown() || placement().replicas().size() > minInSyncReplicas().orElse(1);
   }
 
+  /** Whether the loss of a segment on a replica is a possible cause of another's finding. */
+  public boolean mayHaveLostSegment(AssessedReplica replica) {
+    return findings().stream()
+        .flatMap(each -> each.readings().stream())
+        .filter(cause -> replica.name().equals(cause.replica()))
+        .flatMap(cause -> cause.faults().stream())
+        .anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT);
+  }
+
   /** Whether a replica lacks a transaction marker, at least by the most likely cause. */
   public boolean lacksMarker(AssessedReplica replica) {
     return findings().stream()
@@ -268,7 +278,16 @@ public final class Assessment {
                     .filter(each -> each.lacksSomething() || repair.rebuilt().contains(each))
                     .filter(each -> !repair.sources().contains(each))
                     .toList())
-        .orElseGet(this::lacking);
+        .orElseGet(
+            () ->
+                replicas.stream()
+                    .filter(each -> each.lacksSomething() || lacksUnlessMiscopied(each))
+                    .toList());
+  }
+
+  private boolean lacksUnlessMiscopied(AssessedReplica replica) {
+    return findings().stream()
+        .anyMatch(each -> each.mayBeOfIncompleteCopy() && replica.name().equals(each.replica()));
   }
 
   /** The names of the replicas that others may be rebuilt from, in the order of the replicas. */

@@ -13,6 +13,9 @@ public final class CommonAssumptions {
   public static final String INDEXES_WERE_INTACT =
       "the replicas' .txnindex files were intact at every pass of their cleaners";
 
+  public static final String DISKS_KEEP_SEGMENTS =
+      "no replica's first segment was emptied, and no more than one segment was lost on these disks";
+
   /** An assumption with other words is merely shown although it need not be. */
   private static final List<String> WORDS_ABOUT_OFFSET =
       List.of(

@@ -29,6 +29,7 @@ public enum Consequence {
   END_IS_ON_NO_REPLICA,
   SHORT_LOG_CAN_LEAD,
   CRASH_OR_RUNNING_COPY,
+  COPY_MAY_BE_TORN,
   SEGMENTS_ARE_MISSING,
   /** The finding has no such sentence, or the sentence is made from its effects on consumers. */
   NONE

@@ -225,7 +225,7 @@ public record Detail(
     /** A running broker may have created or renamed the file after its directory was listed. */
     MAY_HAVE_ESCAPED_COPY,
     /** The log cleaner may have replaced or merged the segment while its files were copied. */
-    MAY_BE_OF_REPLACED_SEGMENT,
+    COPY_MAY_BE_TORN,
     /** The controllers of a running cluster know whether the records were committed. */
     CONTROLLERS_KNOW,
     /** The later leader has the same batches at the same offsets. */

@@ -20,7 +20,6 @@ public enum FindingCertainty {
     }
     return ReplicaStates.isOnlyProbable(finding)
             || finding.mayBeOfIncompleteCopy()
-            || finding.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT)
             || finding.detail().has(Detail.Fact.RECORD_IS_ALTERED)
             || (finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
                 && KindTable.lacksBeginning(finding))
@@ -36,18 +35,13 @@ public enum FindingCertainty {
         .orElse(PROVEN);
   }
 
-  /**
-   * A finding's summary, with "probably" if the finding is not proven. The summary itself cannot
-   * have that word, because it is written before the alternative causes are known.
-   */
+  /** A finding's summary with its certainty, which is known only after the summary is written. */
   public static String summaryOf(Finding finding) {
-    String summary = finding.summary();
-    if (of(finding) != PROBABLE || !ReplicaStates.isOnlyProbable(finding)) {
-      return summary;
+    if (finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN)) {
+      return finding.summary() + ", unless the log changed while its files were copied";
     }
-    String claim = finding.replica() + " missed ";
-    return summary.contains(claim)
-        ? summary.replace(claim, finding.replica() + " probably missed ")
-        : summary + " (probably; the cause is not proven)";
+    return of(finding) == PROBABLE && ReplicaStates.isOnlyProbable(finding)
+        ? "probably, " + finding.summary()
+        : finding.summary();
   }
 }

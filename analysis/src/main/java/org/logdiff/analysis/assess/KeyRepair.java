@@ -139,16 +139,15 @@ public record KeyRepair(
   }
 
   static boolean costsOnlyKeys(Finding finding) {
-    return !finding.mayBeOfIncompleteCopy()
-        && switch (KindMeaning.of(finding)) {
-          case MISSED, GONE_BEFORE_CATCH_UP, AT_RISK -> !finding.detail().isOfMarkerLackedByAll();
-          case LOST_RECORDS -> finding.key() != null;
-          case CONTRADICTION -> finding.kind() == FindingKind.DISPUTED_VALUE;
-          case BROKEN_FILES, DIVERGED_TAIL, UNSAFE_TO_START -> false;
-          case NONE ->
-              finding.kind() != FindingKind.UNEVEN_COMPACTION
-                  && finding.kind() != FindingKind.MISSING_SEGMENT;
-        };
+    return switch (KindMeaning.of(finding)) {
+      case MISSED, GONE_BEFORE_CATCH_UP, AT_RISK -> !finding.detail().isOfMarkerLackedByAll();
+      case LOST_RECORDS -> finding.key() != null;
+      case CONTRADICTION -> finding.kind() == FindingKind.DISPUTED_VALUE;
+      case BROKEN_FILES, DIVERGED_TAIL, UNSAFE_TO_START -> false;
+      case NONE ->
+          finding.kind() != FindingKind.UNEVEN_COMPACTION
+              && finding.kind() != FindingKind.MISSING_SEGMENT;
+    };
   }
 
   private static Need need(Assessment partition, AssessedReplica replica) {

@@ -32,6 +32,9 @@ public record KindTable(
    * A replica that holds another partition's log has nothing that only it has: it lacks its own.
    */
   public static KindTable of(Finding finding) {
+    if (finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN)) {
+      return of(finding.kind()).undetermined(Consequence.COPY_MAY_BE_TORN);
+    }
     if (finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS) {
       return lostOnAll(
           finding.detail().has(Detail.Fact.LACKS_COMMIT)

@@ -148,6 +148,10 @@ public final class ReplicaStates {
     hasAlternative |= isInDoubt;
     isContradictory |=
         meaning == KindMeaning.CONTRADICTION || (meaning.isLack() && replica == null);
+    if (finding.mayBeOfIncompleteCopy()) {
+      of(Objects.requireNonNullElse(finding.readings().get(0).replica(), replica))
+          .add(ReplicaState.COPY_INCOMPLETE);
+    }
     if (replica == null) {
       return;
     }
@@ -166,8 +170,6 @@ public final class ReplicaStates {
       lastMissingOffset = Math.max(lastMissingOffset, hazard.offsets().first());
     }
     if (finding.mayBeOfIncompleteCopy()) {
-      of(Objects.requireNonNullElse(finding.readings().get(0).replica(), replica))
-          .add(ReplicaState.COPY_INCOMPLETE);
       return;
     }
     ReplicaState state =

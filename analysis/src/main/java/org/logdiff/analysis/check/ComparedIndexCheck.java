@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.assess.CopyDoubts;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -83,7 +84,7 @@ public final class ComparedIndexCheck {
         continue;
       }
       CheckContext context = CheckContext.of(replica, partition, topicId, Set.of());
-      ReplicaFindings found = new ReplicaFindings(context, ReplacedSegments.NONE);
+      ReplicaFindings found = new ReplicaFindings(context, Optional::of);
       new Replay(r, ranges.get(r), found).run();
       if (!found.listed().isEmpty() && !isAnyCopied) {
         notes.add(NOT_COPIED);
@@ -114,14 +115,14 @@ public final class ComparedIndexCheck {
     DamagedFiles damaged =
         listing.isPresent() ? DamagedFiles.in(listing.get()) : DamagedFiles.none();
     CheckContext context = CheckContext.of(replica, partition, topicId, damaged.paths());
-    ReplacedSegments replaced = ReplacedSegments.of(replica, isCompacted);
-    ReplicaFindings found = new ReplicaFindings(context, replaced);
+    CopyDoubts copy = new CopyDoubts(List.of(replica), isCompacted, CopyDoubts.Cluster.UNKNOWN);
+    ReplicaFindings found = new ReplicaFindings(context, copy::revised);
     damaged.drafts(context).stream()
         .map(FindingDraft::toFinding)
         .filter(finding -> finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX)
         .forEach(found::add);
     new Replay(number, range, found).run();
-    replaced.notesOn(replica).forEach(found::note);
+    copy.notesOn(0).forEach(found::note);
     return found;
   }
 

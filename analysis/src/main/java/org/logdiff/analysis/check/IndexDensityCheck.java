@@ -14,6 +14,7 @@ import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.SegmentPath;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.index.OffsetIndexEntry;

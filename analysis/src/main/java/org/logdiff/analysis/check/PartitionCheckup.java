@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.CopyDoubts;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
@@ -103,9 +105,12 @@ final class PartitionCheckup {
       Replica replica = target.part(whole);
       CheckContext context =
           CheckContext.of(replica, source.partition().toString(), topicId, damaged.paths());
-      ReplacedSegments replaced =
-          ReplacedSegments.of(whole, configuration.last(context.nodeId()).isCompacted());
-      ReplicaFindings findings = new ReplicaFindings(context, replaced);
+      CopyDoubts copy =
+          new CopyDoubts(
+              List.of(whole),
+              configuration.last(context.nodeId()).isCompacted(),
+              CopyDoubts.Cluster.UNKNOWN);
+      ReplicaFindings findings = new ReplicaFindings(context, copy::revised);
       damaged.drafts(context).forEach(findings::add);
       UnreadSpans unread = new UnreadSpans(replica.name());
       Damages bytes = new Damages(findings);
@@ -119,7 +124,7 @@ final class PartitionCheckup {
       notes.addAll(unread.notes());
       notes.addAll(findings.notes());
       Copying.noteOn(whole).ifPresent(notes::add);
-      notes.addAll(replaced.notesOn(replica));
+      notes.addAll(copy.notesOn(0));
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
       }
@@ -138,6 +143,9 @@ final class PartitionCheckup {
         coordinator
             .contradictionIn(source)
             .ifPresent(each -> notes.add(each.openNote(replica.name())));
+      }
+      if (findings.listed().stream().anyMatch(each -> each.detail().has(Fact.COPY_MAY_BE_TORN))) {
+        notes.add(CopyDoubts.noteOnPass(replica));
       }
       if (target.isWhole()
           && bytes.total == 0
@@ -208,7 +216,8 @@ final class PartitionCheckup {
    */
   private void addAbsentOffsets(Replica replica, ReplicaFindings findings) throws IOException {
     if (notes.stream().anyMatch(note -> note.has(NotExamined.Cause.ABSENT_OFFSETS))
-        || findings.listed().stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+        || findings.listed().stream()
+            .anyMatch(finding -> finding.kind().severity() == Severity.ERROR)) {
       return;
     }
     boolean isInUse = target.source().logDir().isInUse();

@@ -5,7 +5,9 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.Finding;
@@ -18,15 +20,18 @@ final class ReplicaFindings {
   static final int LISTED_OF_A_KIND = 100;
 
   private final CheckContext context;
-  private final ReplacedSegments replaced;
+  private final Function<Finding, Optional<Finding>> doubts;
   private final List<Finding> listed = new ArrayList<>();
   private final Map<FindingKind, Integer> counts = new EnumMap<>(FindingKind.class);
   private long notListed;
   private final Set<NotExamined> notes = new LinkedHashSet<>();
 
-  ReplicaFindings(CheckContext context, ReplacedSegments replaced) {
+  /**
+   * @param doubts see {@link org.logdiff.analysis.assess.CopyDoubts}
+   */
+  ReplicaFindings(CheckContext context, Function<Finding, Optional<Finding>> doubts) {
     this.context = context;
-    this.replaced = replaced;
+    this.doubts = doubts;
   }
 
   CheckContext context() {
@@ -42,7 +47,7 @@ final class ReplicaFindings {
   }
 
   void add(Finding finding) {
-    replaced.revised(finding).ifPresent(this::count);
+    doubts.apply(finding).ifPresent(this::count);
   }
 
   private void count(Finding finding) {

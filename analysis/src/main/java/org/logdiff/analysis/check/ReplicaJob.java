@@ -99,7 +99,8 @@ final class ReplicaJob {
     return target.isWhole()
         && checked != null
         && checked.replica() != null
-        && checked.findings().stream().noneMatch(finding -> finding.severity() == Severity.ERROR)
+        && checked.findings().stream()
+            .noneMatch(finding -> finding.kind().severity() == Severity.ERROR)
         && checked.notExamined().stream().noneMatch(NotExamined::leavesVerdictOpen);
   }
 

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.SegmentPath;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;

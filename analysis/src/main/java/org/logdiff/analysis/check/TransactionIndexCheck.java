@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.SegmentPath;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;

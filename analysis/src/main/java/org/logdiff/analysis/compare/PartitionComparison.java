@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.CopyDoubts;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.bulk.LossOptions;
@@ -22,6 +23,7 @@ import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.finding.ComparedCopies;
 import org.logdiff.analysis.compare.finding.LostTransactions;
 import org.logdiff.analysis.compare.finding.MissingBeginnings;
 import org.logdiff.analysis.compare.finding.ObservationCheck;
@@ -36,6 +38,7 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
@@ -127,6 +130,16 @@ public final class PartitionComparison implements AutoCloseable {
                 evidence.survey().nobody)
             .findings(context.replicas(), context.ranges(), ofIndexes));
     draft.addNotes(ofIndexes);
+  }
+
+  /** Passes the findings that were added to the draft through {@link CopyDoubts}, too. */
+  public void addCopyDoubts(PartitionDraft draft) throws IOException {
+    CopyDoubts copies = ComparedCopies.doubtsOf(evidence);
+    draft.setFindings(copies.revised(draft.findings()));
+    if (draft.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen)
+        && draft.findings().stream().noneMatch(Finding::mayBeOfIncompleteCopy)) {
+      draft.addNotes(copies.notesOnPasses());
+    }
   }
 
   /** A healthy partition is not read again, and neither is one that will be fetched anew. */

@@ -132,7 +132,7 @@ public record CheckedTruncations(EvidenceView view, CheckRequest request, Broker
       return checked;
     }
     List<NotExamined> notes = new ArrayList<>(checked.notExamined());
-    if (truncations.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
+    if (truncations.stream().noneMatch(each -> each.kind().severity() == Severity.ERROR)) {
       notes.add(
           new NotExamined(
               checked.replica().name(),

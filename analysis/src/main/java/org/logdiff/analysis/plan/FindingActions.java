@@ -80,12 +80,15 @@ final class FindingActions {
    * Whether nothing but another replica's log makes it good, or what can be salvaged of its own.
    */
   static boolean needsRebuild(Finding finding, boolean isCompared) {
-    if (finding.mayBeOfIncompleteCopy()) {
+    if (finding.mayBeOfIncompleteCopy()
+        && !isCompared
+        && finding.kind() == FindingKind.DAMAGED_BATCH) {
       return false;
     }
     KindMeaning meaning = KindMeaning.of(finding);
     boolean isByKind =
         meaning.isLack()
+            || (finding.kind() == FindingKind.MISSING_SEGMENT && isCompared)
             || meaning == KindMeaning.AT_RISK
             || (meaning == KindMeaning.BROKEN_FILES && !isOfIndexAlone(finding))
             || (finding.kind() == FindingKind.HANGING_TRANSACTION
@@ -150,9 +153,7 @@ final class FindingActions {
         actions.add(KEEP_STOPPED, replica, List.of(finding));
       }
       firstCheck(finding).ifPresent(check -> actions.add(check, null, List.of(finding)));
-      if (finding.detail().has(Fact.MAY_BE_OF_REPLACED_SEGMENT)) {
-        add(COPY_AGAIN, replica, finding);
-      }
+
       for (ActionType type : typesOf(finding)) {
         add(type, replica, finding);
       }
@@ -199,7 +200,9 @@ final class FindingActions {
   static boolean needsPause(Assessment assessment, Finding finding) {
     if (!isLackedByAll(assessment, finding)
         || assessment.facts().comparison().coverage().replicasNotCompared() > 0) {
-      return KindMeaning.of(finding).isWorsenedByCompaction();
+      // The cleaner merges a lost segment's neighbours, and tears the next copy.
+      return KindMeaning.of(finding).isWorsenedByCompaction()
+          || (finding.mayBeOfIncompleteCopy() && assessment.isCompacted());
     }
     return !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)
         && !isCommitted(finding)

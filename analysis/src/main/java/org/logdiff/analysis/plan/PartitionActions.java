@@ -83,6 +83,10 @@ final class PartitionActions {
     List<Action> actions = new ArrayList<>();
     for (Draft draft : drafts.values()) {
       draft.further.addAll(draft.type.preconditions());
+      draft.requiring(
+          Precondition.FAULT_CONFIRMED,
+          draft.type.effect() == ActionType.Effect.DESTROYS
+              && draft.findings.stream().anyMatch(Finding::mayBeOfIncompleteCopy));
       if (draft.type == ClusterAction.CATCH_UP && assessment.isRunning(draft.replica)) {
         draft.further.remove(Precondition.START_SIMULATED);
       }

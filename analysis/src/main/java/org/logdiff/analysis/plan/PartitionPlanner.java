@@ -178,12 +178,6 @@ final class PartitionPlanner {
     if (isBehind || (hasSource && assessment.isAboutToStart(replica))) {
       actions.add(KEEP_STOPPED, replica, lacks);
     }
-    if (isBehind
-        && assessment.isRunning(replica)
-        && !assessment.isFetched()
-        && !assessment.placement().isOutOfIsr(replica.broker())) {
-      actions.add(COPY_AGAIN, replica, lacks); // its copy may only be older than the others
-    }
     if (assessment.isMetadataLog()) { // damaged metadata log
       actions.add(FileAction.REPLACE_METADATA_LOG, replica, lacks);
       start(replica, lacks);
@@ -260,7 +254,12 @@ final class PartitionPlanner {
   }
 
   private void ofPartition() {
-    List<Finding> sure = grave(finding -> !finding.mayBeOfIncompleteCopy());
+    List<Finding> sure =
+        grave(
+            finding ->
+                assessment.isCompared()
+                    || needsRebuild(finding)
+                    || !finding.mayBeOfIncompleteCopy());
     if (sure.isEmpty()) {
       return;
     }
@@ -301,7 +300,10 @@ final class PartitionPlanner {
     Placement placement = assessment.placement();
     boolean hidesLiveKeys =
         leaders.next().stream()
-            .anyMatch(next -> TooFewOffsets.areLackedBy(next.name(), assessment.findings()));
+            .anyMatch(
+                next ->
+                    TooFewOffsets.areLackedBy(next.name(), assessment.findings())
+                        || assessment.mayHaveLostSegment(next));
     if (!leaders.mustMove()
         || waitsForSalvage()
         || (!hasSource && (hidesLiveKeys || !placement.outOfIsr().isEmpty()))) {

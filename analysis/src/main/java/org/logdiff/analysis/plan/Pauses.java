@@ -105,7 +105,7 @@ final class Pauses {
   /** A stopped broker runs no cleaner, and its files are repaired before it starts. */
   private boolean mayCleanerMeetDamage(Assessment partition) {
     return partition.findings(FindingKind.DAMAGED_BATCH).stream()
-        .filter(finding -> !finding.mayBeOfIncompleteCopy())
+        .filter(finding -> partition.isCompared() || !finding.mayBeOfIncompleteCopy())
         .flatMap(finding -> partition.replica(finding.replica()).stream())
         .distinct()
         .anyMatch(replica -> !staysStopped(partition, replica));

@@ -48,6 +48,8 @@ public enum Precondition {
 
   /** The replica that is copied has every saved key as it was decided. */
   SOURCE_HAS_DECIDED_KEYS,
+  /** A new copy, the broker's own files or a fetch shows the fault that this copy has. */
+  FAULT_CONFIRMED,
   /** Only the topic's owner knows. */
   RECORDS_NOT_NEEDED;
 

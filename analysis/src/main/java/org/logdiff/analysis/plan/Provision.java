@@ -282,7 +282,7 @@ public enum Provision {
               target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case SEGMENT_MAY_BE_REPLACED ->
-          finding(each -> each.detail().has(Detail.Fact.MAY_BE_OF_REPLACED_SEGMENT));
+          finding(each -> each.detail().has(Detail.Fact.COPY_MAY_BE_TORN));
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
       case START_TRUNCATES ->
           target ->

@@ -287,7 +287,7 @@ final class BrokerStart {
     return Stream.concat(
             findings.values().stream().flatMap(List::stream),
             compared.asFollower(nodeId()).stream())
-        .filter(finding -> finding.severity() == Severity.ERROR)
+        .filter(finding -> finding.kind().severity() == Severity.ERROR)
         .toList();
   }
 

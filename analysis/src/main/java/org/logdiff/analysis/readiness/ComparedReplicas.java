@@ -99,7 +99,7 @@ record ComparedReplicas(
   List<StartReport.ReplicaError> errorsOf(Optional<Integer> nodeId) {
     return select(
         (partition, finding) ->
-            finding.severity() == Severity.ERROR
+            finding.kind().severity() == Severity.ERROR
                 && !isOfFollowing(finding)
                 && !finding.kind().isOfStart()
                 && concerns(partition, finding, nodeId));
@@ -108,7 +108,7 @@ record ComparedReplicas(
   List<StartReport.ReplicaError> errorsBeside(List<Optional<Integer>> started) {
     return select(
         (partition, finding) ->
-            finding.severity() == Severity.ERROR
+            finding.kind().severity() == Severity.ERROR
                 && started.stream().noneMatch(nodeId -> concerns(partition, finding, nodeId)));
   }
 
@@ -152,7 +152,8 @@ record ComparedReplicas(
             .filter(partition -> partition.verdict() == Verdict.UNDETERMINED)
             .filter(
                 partition ->
-                    partition.findings().stream().noneMatch(f -> f.severity() == Severity.ERROR))
+                    partition.findings().stream()
+                        .noneMatch(f -> f.kind().severity() == Severity.ERROR))
             .filter(partition -> !lacksOnlyExpired(partition, isSettled))
             .filter(partition -> !isOpenOnlyForElections(partition))
             .filter(partition -> !lacksOnlyEmptyMetadataLogs(partition))

@@ -35,7 +35,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica) {
 
   boolean remains(EvidenceView view, Finding finding) throws IOException {
-    if (finding.severity() != Severity.ERROR || finding.kind().isOfStart()) {
+    if (finding.kind().severity() != Severity.ERROR || finding.kind().isOfStart()) {
       return false;
     }
     Optional<Path> file = finding.exhibits().stream().findFirst().map(Exhibit::file);

@@ -139,7 +139,7 @@ public record StartReport(
 
     /** Whether the start itself does harm, or fails. */
     public boolean mustNotStart() {
-      return findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
+      return findings.stream().anyMatch(finding -> finding.kind().severity() == Severity.ERROR);
     }
   }
 

@@ -36,7 +36,7 @@ public enum Copying {
    * copied before it.
    */
   public static Copying ofFileAhead(Replica replica, Path file) {
-    if (replica.copy().hasFileTimes() || replica.inventory().has(EvidenceKind.FILE_TIMES)) {
+    if (hasFileTimes(replica)) {
       long fileMs = modifiedMs(replica.view(), file);
       if (!replica.copy().wasSeenRunning()
           && fileMs >= 0
@@ -78,20 +78,26 @@ public enum Copying {
   }
 
   /**
-   * Whether a segment's log can be of another pass of the log cleaner than its indexes or the later
-   * segments. The cleaner replaces all files of a closed segment ({@code
-   * UnifiedLog.replaceSegments}, Kafka 4.4.0).
-   *
-   * @param isCompacted by the settings, as far as they are known
+   * For how long nothing had been appended to the log when its broker wrote the high watermark
+   * checkpoint of the copy; -1 if the copy has not kept the files' times.
    */
-  public static boolean mayHaveOverlappedCleaning(
-      Replica replica, Segment segment, boolean isCompacted) {
-    return replica.copy().mayHaveRun()
-        && !replica.copy().wasSeenRunning()
-        && (isCompacted || replica.cleanedTo().isPresent())
-        // The copy's last segment is a closed one if the later segments were merged into it.
-        && (segment.extent().nextBaseOffset() != Long.MAX_VALUE
-            || mayExplainCleanerOffset(replica));
+  public static long idleMs(Replica replica) {
+    long checkpointMs =
+        modifiedMs(
+            replica.view(),
+            replica.directory().resolveSibling(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()));
+    return hasFileTimes(replica) && checkpointMs >= 0
+        ? Math.max(0, checkpointMs - lastAppendMs(replica))
+        : -1;
+  }
+
+  /** By the broker's clock; -1 if the copy has not kept the files' times. */
+  public static long lastAppendMs(Replica replica) {
+    return hasFileTimes(replica) ? modifiedMs(replica.view(), activeLog(replica)) : -1;
+  }
+
+  private static boolean hasFileTimes(Replica replica) {
+    return replica.copy().hasFileTimes() || replica.inventory().has(EvidenceKind.FILE_TIMES);
   }
 
   /** For a difference that any running broker can cause. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.AbortedTxn;
@@ -269,6 +270,24 @@ public record Replica(
       }
     }
     return low;
+  }
+
+  /** The offsets between a closed segment's last batch and the next segment. */
+  public Optional<OffsetRange> gapAfter(int segment) throws IOException {
+    if (segment + 1 == segments.size()) {
+      return Optional.empty();
+    }
+    long first = Math.max(logStartOffset, LogEnd.of(segments.get(segment)));
+    long last = segments.get(segment + 1).baseOffset() - 1;
+    return first <= last ? Optional.of(new OffsetRange(first, last)) : Optional.empty();
+  }
+
+  public List<OffsetRange> gapsBetweenSegments() throws IOException {
+    List<OffsetRange> gaps = new ArrayList<>();
+    for (int segment = 0; segment < segments.size(); segment++) {
+      gapAfter(segment).ifPresent(gaps::add);
+    }
+    return gaps;
   }
 
   /** Whether one of its broker's segments is known to begin at an offset. */

@@ -247,7 +247,12 @@ public record Finding(
         .records(fault == null ? List.of() : fault.records());
   }
 
+  /**
+   * That of its kind, but only a warning if a copy of healthy, running brokers can show the same.
+   */
   public Severity severity() {
-    return kind.severity();
+    return kind.severity() == Severity.ERROR && detail.has(Detail.Fact.COPY_MAY_BE_TORN)
+        ? Severity.WARNING
+        : kind.severity();
   }
 }

@@ -26,5 +26,7 @@ public enum LifeEvent {
   /** Records are gone, and none of the other events explains it. */
   UNKNOWN,
   /** The partition had no leader, so the coordinator wrote a marker to no replica. */
-  NO_LEADER
+  NO_LEADER,
+  /** A segment was removed, emptied or cut on its broker. */
+  LOST_SEGMENT
 }

@@ -373,7 +373,7 @@ public final class Salvage {
     check.failures().forEach(failure -> errors.add("check: " + failure));
     check.partitions().stream()
         .flatMap(checked -> checked.findings().stream())
-        .filter(finding -> finding.severity() == Severity.ERROR)
+        .filter(finding -> finding.kind().severity() == Severity.ERROR)
         .forEach(
             finding -> errors.add("check: " + finding.kind().id() + ": " + summaryOf(finding)));
     start.hazards().stream()

@@ -243,7 +243,8 @@ final class Room {
 
   private static Set<String> errors(StartReport.StartedBroker broker) {
     return broker.findings().stream()
-        .filter(finding -> finding.severity() == Severity.ERROR && !isOfFirstSegments(finding))
+        .filter(
+            finding -> finding.kind().severity() == Severity.ERROR && !isOfFirstSegments(finding))
         .map(Finding::fingerprint)
         .collect(Collectors.toSet());
   }

@@ -98,6 +98,16 @@ class ReplicaStatesTest {
   }
 
   @Test
+  void anEarlierCopyIsCorrectOnlyIfItReachesBeyondTheLoss() {
+    assertStates(
+        "CORRECT WRONG CORRECT",
+        new StatedPartition(finding(LOST_TOMBSTONE, "k2")).logs("0-6 0-20 0-20").copiedFirst(1));
+    assertStates(
+        "BEHIND WRONG CORRECT",
+        new StatedPartition(finding(LOST_TOMBSTONE, "k2")).logs("0-5 0-20 0-20").copiedFirst(1));
+  }
+
+  @Test
   void theReplicasOfAStateAreNamed() {
     Assessment partition = new StatedPartition(finding(LOST_TOMBSTONE, "k2")).assess();
     assertEquals(

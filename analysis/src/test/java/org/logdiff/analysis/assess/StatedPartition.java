@@ -133,6 +133,12 @@ public final class StatedPartition {
     return this;
   }
 
+  /** The broker's log is shorter only because it was copied first. */
+  StatedPartition copiedFirst(int nodeId) {
+    placement = placement.withCopiedEarlier(Set.of(nodeId));
+    return this;
+  }
+
   /** The wrong replicas have never been the leader. */
   StatedPartition onFollowers(FollowerReads reads) {
     mayHaveLed = false;

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.logdiff.analysis.replica.LogDir;
@@ -73,8 +74,7 @@ public final class CheckedReplica {
               logDirPath.getFileName().toString(), logDir, logDirPath.resolve(partition), name);
       try (Replica replica = ReplicaOpener.open(source, notes, failures).orElseThrow()) {
         ReplicaFindings findings =
-            new ReplicaFindings(
-                CheckContext.of(replica, partition, null, Set.of()), ReplacedSegments.NONE);
+            new ReplicaFindings(CheckContext.of(replica, partition, null, Set.of()), Optional::of);
         new ReplicaWalk(replica, checks.apply(findings, name), true, SpareThreads.none())
             .tell(bytes -> {});
         return findings.listed();

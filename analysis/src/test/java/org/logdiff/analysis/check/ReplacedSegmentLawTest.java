@@ -2,6 +2,7 @@ package org.logdiff.analysis.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -88,14 +89,12 @@ class ReplacedSegmentLawTest {
     replace(copy, before, SEGMENT + "log");
 
     Result<CheckReport> result = check(copy, Optional.of(true));
-    List<Finding> errors =
-        result.report().partitions().get(0).findings().stream()
-            .filter(finding -> finding.severity() == Severity.ERROR)
-            .toList();
-    assertTrue(kinds(errors).contains(FindingKind.DAMAGED_BATCH), errors::toString);
-    errors.forEach(
-        error ->
-            assertEquals(FindingCertainty.PROBABLE, FindingCertainty.of(error), error.summary()));
+    List<Finding> findings = result.report().partitions().get(0).findings();
+    assertTrue(kinds(findings).contains(FindingKind.DAMAGED_BATCH), findings::toString);
+    findings.forEach(each -> assertNotEquals(Severity.ERROR, each.severity(), each.summary()));
+    assertTrue(
+        result.report().partitions().get(0).notExamined().stream()
+            .anyMatch(NotExamined::leavesVerdictOpen));
     assertEquals(ClusterAction.COPY_AGAIN, result.plan().actions().get(0).type());
   }
 

@@ -289,6 +289,8 @@ final class Cluster {
           0 < lose.segment() && lose.segment() < segments.size() - 1,
           "the segment is not between two others");
       lostSegments.put(lose.replica(), segments.get(lose.segment()).baseOffset);
+    } else if (event instanceof Event.RemoveSegment remove) {
+      replica(remove.replica()).removeSegment(remove.segment());
     } else if (event instanceof Event.DeleteOld old) {
       deleteOld(online(old.replica()), old.beforeOffset());
     } else if (event instanceof Event.ElectUncleanly elect) {

@@ -228,6 +228,14 @@ public sealed interface Event {
     }
   }
 
+  /** A broker loses a segment that is neither its first nor its last, and does not notice. */
+  record RemoveSegment(int replica, int segment) implements Event {
+    @Override
+    public String text() {
+      return "loses " + replica + " " + segment;
+    }
+  }
+
   /** The topic's delete.retention.ms is set. Delete horizons that are stamped already stay. */
   record SetDeleteRetention(long ms) implements Event {
     @Override

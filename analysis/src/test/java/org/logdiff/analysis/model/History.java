@@ -66,6 +66,7 @@ import java.util.stream.Collectors;
  *       old; if it leads, all do</td></tr>
  *   <tr><td>{@code lacks 2 1}</td><td>the copy of replica 2 that is examined lacks its second
  *       segment</td></tr>
+ *   <tr><td>{@code loses 2 1}</td><td>broker 2 loses its second segment</td></tr>
  *   <tr><td>{@code reassign 2 4}</td><td>broker 4 copies the partition from the leader, and the
  *       replica of broker 2 is no more</td></tr>
  *   <tr><td>{@code leader 3}</td><td>replica 3 leads</td></tr>

@@ -78,6 +78,10 @@ final class HistoryParser {
         check(rest.size() == 2, "expected a replica and the number of a segment");
         events.add(new Event.LoseSegment(number(rest.get(0)), number(rest.get(1))));
       }
+      case "loses" -> {
+        check(rest.size() == 2, "expected a replica and a segment");
+        events.add(new Event.RemoveSegment(number(rest.get(0)), number(rest.get(1))));
+      }
       case "old" -> {
         check(rest.size() == 2, "expected a replica and an offset");
         events.add(new Event.DeleteOld(number(rest.get(0)), number(rest.get(1))));

@@ -101,13 +101,25 @@ final class KafkaReplica implements AutoCloseable {
       log.prepareActiveSegmentForClose();
       log.close();
       log = null;
-      LogDirWriter files = new LogDirWriter(logDir, failures);
-      files.writeMetaProperties(nodeId);
-      files.checkpoint("replication-offset-checkpoint", Map.of(PARTITION, recoveryPoint));
-      files.checkpoint("recovery-point-offset-checkpoint", Map.of(PARTITION, recoveryPoint));
-      files.checkpoint("log-start-offset-checkpoint", Map.of());
-      files.writeCleanShutdown();
+      writeCheckpoints(recoveryPoint).writeCleanShutdown();
     }
+  }
+
+  /** As a running broker does every few seconds. */
+  void checkpoint() throws IOException {
+    writeCheckpoints(log.highWatermark());
+  }
+
+  private LogDirWriter writeCheckpoints(long highWatermark) throws IOException {
+    LogDirWriter files = new LogDirWriter(logDir, failures);
+    files.writeMetaProperties(nodeId);
+    files.checkpoint("replication-offset-checkpoint", Map.of(PARTITION, highWatermark));
+    files.checkpoint("recovery-point-offset-checkpoint", Map.of(PARTITION, recoveryPoint));
+    files.checkpoint("log-start-offset-checkpoint", Map.of());
+    if (!Files.exists(logDir.resolve("cleaner-offset-checkpoint"))) {
+      files.checkpoint("cleaner-offset-checkpoint", Map.of());
+    }
+    return files;
   }
 
   /** Fetches all that a leader has beyond this log's end. */

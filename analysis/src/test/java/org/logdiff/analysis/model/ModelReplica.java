@@ -401,6 +401,11 @@ final class ModelReplica {
     advanceLogStart(leader.logStartOffset);
   }
 
+  /** Its next start deletes the producer snapshot that has no segment. */
+  void removeSegment(int number) {
+    snapshots.remove(segments.remove(number).baseOffset);
+  }
+
   /** Puts the result of a cleaner pass in place. */
   void replaceCleaned(CleaningResult result) {
     Set<Long> gone = new HashSet<>();

@@ -102,21 +102,19 @@ public final class OneFault {
     }
   }
 
-  private interface Mishap {
+  interface Mishap {
     void happenTo(OneFault cluster) throws IOException, GeneralSecurityException;
   }
 
   /** Empty if Kafka cannot load, follow, clean or read the log after that fault. */
   public static Optional<OneFault> of(FileFault fault, FileFault.Place place, long seed) {
-    return live(
-        seed,
-        false,
-        !fault.isOfSegment(),
-        cluster -> {
-          cluster.stop(cluster.faulty);
-          fault.strike(cluster.faulty.directory(), place, cluster.random);
-          cluster.start(cluster.faulty);
-        });
+    return live(seed, false, !fault.isOfSegment(), cluster -> cluster.suffer(fault, place));
+  }
+
+  void suffer(FileFault fault, FileFault.Place place) throws IOException {
+    stop(faulty);
+    fault.strike(faulty.directory(), place, random);
+    start(faulty);
   }
 
   public static Optional<OneFault> of(Race race, long seed) {
@@ -127,7 +125,7 @@ public final class OneFault {
     return live(seed, false, false, cluster -> {});
   }
 
-  private static Optional<OneFault> live(
+  static Optional<OneFault> live(
       long seed, boolean isRace, boolean needsTransactions, Mishap mishap) {
     SplittableRandom random = new SplittableRandom(seed);
     try (RamDirectory directory = new RamDirectory()) {
@@ -135,7 +133,9 @@ public final class OneFault {
           new OneFault(random, directory.path(), isRace, needsTransactions || random.nextBoolean());
       try {
         cluster.live(mishap);
-      } catch (KafkaException e) {
+      } catch (KafkaException
+          | IllegalArgumentException e) { // the latter is TransactionIndex.append's
+
         return Optional.empty();
       } finally {
         for (KafkaReplica replica : cluster.replicas) {
@@ -206,7 +206,7 @@ public final class OneFault {
     }
   }
 
-  private void traffic(int steps) throws IOException {
+  void traffic(int steps) throws IOException {
     for (int step = 0; step < steps; step++) {
       pass(1000);
       int p = random.nextInt(producers.size() + 1);
@@ -326,7 +326,7 @@ public final class OneFault {
         nowMs(), leader.nodeId, List.of(1, 2, 3), running().stream().map(r -> r.nodeId).toList());
   }
 
-  private List<KafkaReplica> running() {
+  List<KafkaReplica> running() {
     return replicas.stream().filter(KafkaReplica::isRunning).toList();
   }
 

@@ -310,7 +310,7 @@ final class LogEntries {
             orphanedIndexes,
             deleted.stream().map(StoredSegment::baseOffset).toList());
     for (int i = 0; i + 1 < segments.size(); i++) {
-      OffsetRange offsets = SegmentTraces.gapAfter(replica, i).orElse(null);
+      OffsetRange offsets = replica.gapAfter(i).orElse(null);
       if (offsets == null) {
         continue;
       }

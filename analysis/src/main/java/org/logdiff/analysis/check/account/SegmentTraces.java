@@ -13,7 +13,6 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -133,7 +132,7 @@ public final class SegmentTraces {
     List<Entry> missing = new ArrayList<>();
     for (int segment : loneSnapshots(replica).mapToInt(replica::segmentOf).distinct().toArray()) {
       if (replica.segments().get(segment).extent().missingSegment().isEmpty()) {
-        gapAfter(replica, segment).flatMap(gap -> byOwnFiles(replica, gap)).ifPresent(missing::add);
+        replica.gapAfter(segment).flatMap(gap -> byOwnFiles(replica, gap)).ifPresent(missing::add);
       }
     }
     return missing;
@@ -170,7 +169,7 @@ public final class SegmentTraces {
       Replica replica, List<Replica> sources, LongPredicate receivedAllSince) throws IOException {
     List<Entry> missing = new ArrayList<>();
     for (int segment = 0; segment < replica.segments().size(); segment++) {
-      Optional<OffsetRange> gap = gapAfter(replica, segment);
+      Optional<OffsetRange> gap = replica.gapAfter(segment);
       if (gap.isEmpty()) {
         continue;
       }
@@ -196,7 +195,7 @@ public final class SegmentTraces {
 
   /** The one after a segment, if it had the marker of a transaction in that segment. */
   public static Optional<Entry> withMarkerAfter(Replica replica, int segment) throws IOException {
-    Optional<OffsetRange> gap = gapAfter(replica, segment);
+    Optional<OffsetRange> gap = replica.gapAfter(segment);
     return gap.isPresent() && hadMarker(replica, segment, gap.get())
         ? Optional.of(Trace.MARKER_GONE.in(replica, gap.get()))
         : Optional.empty();
@@ -210,16 +209,6 @@ public final class SegmentTraces {
     }
     return lone.filter(offsets -> offsets.first() == replica.cleanedTo().orElse(-1))
         .map(offsets -> Trace.SNAPSHOT_AT_CHECKPOINT.in(replica, offsets));
-  }
-
-  /** The offsets between a closed segment's last batch and the next segment. */
-  static Optional<OffsetRange> gapAfter(Replica replica, int segment) throws IOException {
-    if (segment + 1 == replica.segments().size()) {
-      return Optional.empty();
-    }
-    return range(
-        Math.max(replica.logStartOffset(), LogEnd.of(replica.segments().get(segment))),
-        replica.segments().get(segment + 1).baseOffset() - 1);
   }
 
   /**

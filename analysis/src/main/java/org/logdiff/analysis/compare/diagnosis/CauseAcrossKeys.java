@@ -8,13 +8,8 @@ public interface CauseAcrossKeys extends Cause {
   /** Takes the explanations that one sample of a group of keys has by itself. */
   void noteSample(int key, List<Explanation> explanations) throws IOException;
 
-  /** Whether the samples cannot stand for their groups. */
-  default boolean needsEachKey() {
-    return false;
-  }
-
   /** Looks at the keys together, once. */
-  void survey(CauseSearch.Keys keys) throws IOException;
+  default void survey(CauseSearch.Keys keys) throws IOException {}
 
   /** The explanations of one key in view of all keys. */
   List<Explanation> revise(int key, List<Explanation> explanations, CauseSearch search)

@@ -33,8 +33,6 @@ public final class CauseSearch {
   /** The numbers of the other samples. */
   private final BitSet withoutDifference = new BitSet();
 
-  private boolean needsEachKey;
-
   CauseSearch(CauseEvidence evidence, List<Cause> causes) {
     this.evidence = evidence;
     this.causes = causes;
@@ -96,9 +94,7 @@ public final class CauseSearch {
       }
       progress.advance(key.weight);
     }
-    needsEachKey =
-        keyCount() > evidence.details().keys().size()
-            && acrossKeys.stream().anyMatch(CauseAcrossKeys::needsEachKey);
+
     for (int i = 0; i < acrossKeys.size(); i++) {
       acrossKeys.get(i).survey(new Keys(acrossKeys.subList(0, i)));
     }
@@ -107,18 +103,9 @@ public final class CauseSearch {
     }
   }
 
-  /** Whether a key can have another cause than two keys of its group that lie around it. */
-  public boolean needsEachKey() {
-    return needsEachKey;
-  }
-
   /** The listed cause of a class, for a finding that needs more of that cause's evidence. */
   public <T extends Cause> T cause(Class<T> type) {
     return causes.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
-  }
-
-  private int keyCount() {
-    return evidence.details().groups().histories().suspects().size();
   }
 
   private List<Explanation> byItself(KeyEvaluation key) throws IOException {
@@ -140,28 +127,13 @@ public final class CauseSearch {
       this.revising = revising;
     }
 
-    public List<KeyEvaluation> samples() {
-      return differing;
-    }
-
-    public List<KeyEvaluation> all() {
-      return LazyList.of(keyCount(), evidence.details().evaluation()::apply);
-    }
-
-    public boolean needsEachKey() {
-      return needsEachKey;
-    }
-
     public List<Explanation> explain(int key) throws IOException {
-      return withoutDifference.get(key)
-          ? List.of()
-          : explain(evidence.details().evaluation().apply(key));
-    }
-
-    public List<Explanation> explain(KeyEvaluation key) throws IOException {
-      List<Explanation> explanations = byItself(key);
+      if (withoutDifference.get(key)) {
+        return List.of();
+      }
+      List<Explanation> explanations = byItself(evidence.details().evaluation().apply(key));
       for (CauseAcrossKeys cause : revising) {
-        explanations = cause.revise(key.history.number, explanations, CauseSearch.this);
+        explanations = cause.revise(key, explanations, CauseSearch.this);
       }
       return explanations;
     }

@@ -11,9 +11,8 @@ import org.logdiff.analysis.report.NotExamined;
 public enum Doubt implements ReplicaEvent {
   /** The replica will still fetch the tombstone, or will discard its log. This needs no note. */
   CATCHES_UP(NotExamined.Cause.OTHER, null),
-  COPIED_EARLIER(
-      NotExamined.Cause.OTHER,
-      "its tombstone may have come after this copy was made; copy all replicas again, at one time"),
+  /** The value lies where the losers are damaged or lack a segment, which has its own finding. */
+  LOST_WITH_DAMAGE(NotExamined.Cause.OTHER, null),
   BEYOND_PARTING(
       NotExamined.Cause.OTHER, "its tombstone may be after the point where the logs diverged"),
   IN_TAIL(

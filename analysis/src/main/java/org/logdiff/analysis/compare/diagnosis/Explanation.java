@@ -56,8 +56,7 @@ public record Explanation(
   public boolean isDisputed() {
     return likely().anyMatch(ReplicaEvent.WrongAssumption.class::isInstance)
         || (likely().anyMatch(ReplicaEvent.Deletion.class::isInstance)
-            && likely()
-                .anyMatch(event -> event instanceof ReplicaEvent.Loss loss && !loss.isOfCopy()));
+            && likely().anyMatch(ReplicaEvent.Loss.class::isInstance));
   }
 
   /**

@@ -202,6 +202,16 @@ public final class OutcomeEvidence {
     return markerOf(part).filter(kind -> kind == ProducerEvent.Kind.COMMIT).isPresent();
   }
 
+  /** Those of the samples of all keys, under the outcomes that are assumed. */
+  public List<Difference> differences() {
+    return details().keys().stream()
+        .flatMap(
+            key ->
+                key.judge(assumed).stream()
+                    .map(judgement -> Difference.of(key, judgement, assumed)))
+        .toList();
+  }
+
   /** The values of a part on which the replicas differ if it was committed. */
   public Stream<Difference> differencesIfCommitted(TransactionPart part) {
     AssumedOutcomes committed = assumed.with(part, true);

@@ -30,10 +30,6 @@ public interface ReplicaEvent {
 
   /** The key was not deleted, so a replica that lacks the value is wrong. */
   interface Loss extends ReplicaEvent {
-    /** Whether only the copy lacks the value, so that no broker is at fault. */
-    default boolean isOfCopy() {
-      return false;
-    }
 
     /** Whether the event explains the loss even if the logs have no gap for a removed record. */
     default boolean explainsLossWithoutGap() {

@@ -12,6 +12,8 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.key.CatchUp;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
@@ -54,6 +56,10 @@ public final class TombstoneSearch {
     // Beside an overlap, the value's own offset can be the damaged one.
     if (difference.holders().allMatch(r -> isHiddenOn(r, difference.offset()))) {
       return new Tombstone.Undetermined(Doubt.HIDDEN_BY_DAMAGE);
+    }
+    if (difference.judgement().row() == KeyCase.HIDDEN_BY_DAMAGE
+        && difference.losers().stream().allMatch(r -> isHiddenOn(r, difference.offset()))) {
+      return new Tombstone.Undetermined(Doubt.LOST_WITH_DAMAGE);
     }
     return switch (difference.judgement().row()) {
       case HIDDEN_BY_DAMAGE -> new Tombstone.Undetermined(Doubt.HIDDEN_BY_DAMAGE);
@@ -213,9 +219,11 @@ public final class TombstoneSearch {
         return doubt.map(Tombstone.Undetermined::new);
       }
       kind =
-          catchUp.mayBeHealed(difference.holder(), difference.offset())
-              ? FindingKind.TOMBSTONE_AT_RISK
-              : FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP;
+          context.ranges().get(difference.holder()).wasReadEarlier()
+              ? kind
+              : catchUp.mayBeHealed(difference.holder(), difference.offset())
+                  ? FindingKind.TOMBSTONE_AT_RISK
+                  : FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP;
     }
     return Optional.of(
         new Tombstone.Fits(
@@ -230,10 +238,8 @@ public final class TombstoneSearch {
     ReplicaRange range = context.ranges().get(holder);
     boolean isOnlyBeyond = place.within().isEmpty();
     if (range.wasReadEarlier()) {
-      return Optional.of(
-          isOnlyBeyond || context.receivedAllSince(holder, offset)
-              ? Doubt.CATCHES_UP
-              : Doubt.COPIED_EARLIER);
+      return Optional.of(Doubt.CATCHES_UP)
+          .filter(any -> isOnlyBeyond || context.receivedAllSince(holder, offset));
     }
     if (!catchUp.hasSource(holder, offset, place.beyond().ranges().get(0).first())) {
       return Optional.of(isOnlyBeyond ? Doubt.CATCHES_UP : Doubt.MAY_BE_AHEAD);
@@ -271,11 +277,32 @@ public final class TombstoneSearch {
         difference.value(),
         Math.max(above, unproven.isEmpty() ? highest(difference) : offset),
         context.ranges().get(holder).end(),
-        context.ranges().get(loser).end(),
+        endOfRemovable(holder, loser),
         unproven,
         gaps,
         !isLastStopOfOutage(holder, offset),
         mayOutageBeUnlogged ? List.of() : details.outages().above(offset).loggedAbsences(holder));
+  }
+
+  /**
+   * A tombstone beyond the end of a log that was copied first was written after that copy. The
+   * cleaner keeps it for delete.retention.ms, so a copy from minutes later would still have it.
+   */
+  private long endOfRemovable(int holder, int loser) {
+    long end = context.ranges().get(loser).end();
+    if (!context.ranges().get(holder).wasReadEarlier()) {
+      return end;
+    }
+    long fromMs = Copying.lastAppendMs(context.replicas().get(holder));
+    long untilMs = Copying.lastAppendMs(context.replicas().get(loser));
+    return fromMs >= 0
+            && untilMs >= 0
+            && context
+                .cluster()
+                .deleteRetention()
+                .keepsAllBetween(fromMs, untilMs + BrokerCopy.ONE_COPYING_MS)
+        ? Math.min(end, context.ranges().get(holder).end())
+        : end;
   }
 
   /**

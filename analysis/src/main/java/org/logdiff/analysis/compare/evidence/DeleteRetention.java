@@ -104,6 +104,11 @@ public final class DeleteRetention {
         absence.isOver() ? absence.untilMs() : Long.MAX_VALUE);
   }
 
+  /** Whether a tombstone that was written after one time is certainly still there at another. */
+  public boolean keepsAllBetween(long fromMs, long untilMs) {
+    return untilMs - fromMs < between(fromMs, untilMs).provenMs();
+  }
+
   /** Whether the metadata shows that an absence ended before anything could be removed in it. */
   public boolean rulesOut(ClusterWord.Absence absence) {
     return absence.isShorterThan(during(absence).provenMs());

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.diagnosis.CauseWords;
 import org.logdiff.analysis.compare.diagnosis.Difference;
@@ -10,9 +11,8 @@ import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.PossibleCause;
 import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.diagnosis.Support;
-import org.logdiff.analysis.compare.diagnosis.cause.IncompleteCopy;
+import org.logdiff.analysis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.compare.diagnosis.cause.MissedTombstone;
-import org.logdiff.analysis.compare.diagnosis.cause.UnknownLoss;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.replica.walk.Candidates;
@@ -47,6 +47,7 @@ record Alternatives(PartitionContext context) {
                 reported,
                 others.stream().flatMap(other -> other.otherwise().stream()).distinct().toList()));
     others.forEach(other -> alternatives.add(other.alternative()));
+    ofCopy(explanation).ifPresent(copy -> alternatives.add(0, copy));
     return alternatives.size() == 1
         ? List.of()
         : alternatives.stream()
@@ -54,9 +55,6 @@ record Alternatives(PartitionContext context) {
                 alternative ->
                     own.equals(alternative.replica()) ? alternative.on(null) : alternative)
             .distinct()
-            .sorted(
-                Comparator.comparing(
-                    alternative -> alternative.kind() != FindingKind.MISSING_SEGMENT))
             .toList();
   }
 
@@ -65,11 +63,28 @@ record Alternatives(PartitionContext context) {
     return explanations.stream()
         .flatMap(
             each ->
-                each.causes().stream()
-                    .sorted(Comparator.comparingInt(this::rank))
-                    .map(cause -> words(each.difference(), cause).alternative()))
+                Stream.concat(
+                    ofCopy(each).stream(),
+                    each.causes().stream()
+                        .sorted(Comparator.comparingInt(this::rank))
+                        .map(cause -> words(each.difference(), cause).alternative())))
         .distinct()
         .toList();
+  }
+
+  /** A copy that has left out a segment looks like a broker that has lost it. */
+  private Optional<Reading> ofCopy(Explanation explanation) {
+    return explanation.causes().stream()
+        .filter(cause -> cause.event() instanceof LostRange.Event lost && lost.endsWithSegment())
+        .map(cause -> context.replicas().get(cause.replica()))
+        .filter(replica -> !replica.copy().wasSeenRunning())
+        .findFirst()
+        .map(
+            replica ->
+                new Reading(
+                    FindingKind.MISSING_SEGMENT,
+                    replica.name(),
+                    List.of("a segment was left out of the copy")));
   }
 
   /** A lost value comes first, unless the topic's settings speak against its cause. */
@@ -83,13 +98,7 @@ record Alternatives(PartitionContext context) {
   private List<Reading> own(
       Difference difference, PossibleCause reported, List<String> assumptions) {
     Reading plain = words(difference, reported).alternative();
-    if (reported.event() instanceof IncompleteCopy.Event) {
-      return List.of(
-          plain,
-          new Reading(
-              FindingKind.UNEXPLAINED_LOSS,
-              List.of("what is missing there was lost together, as with a segment")));
-    }
+
     if (reported.event() instanceof MissedTombstone.Removed gone
         && gone.tombstone().kind() != FindingKind.LOST_TOMBSTONE
         && !gone.tombstone().place().within().isEmpty()) {
@@ -100,7 +109,8 @@ record Alternatives(PartitionContext context) {
     boolean isPlain =
         reported.event() instanceof MissedTombstone.Removed
             || reported.event() instanceof MissedTombstone.Existing
-            || reported.event() instanceof UnknownLoss.Event;
+            || reported.event() instanceof LostRange.Unexplained
+            || reported.event() instanceof LostRange.Event;
     return List.of(isPlain ? new Reading(plain.kind(), null, assumptions, plain.faults()) : plain);
   }
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.assess.ReplacedSegmentDoubt;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.check.account.SegmentTraces;
@@ -16,7 +15,6 @@ import org.logdiff.analysis.compare.scan.DamagedStretches;
 import org.logdiff.analysis.compare.scan.DamagedTails;
 import org.logdiff.analysis.compare.scan.DifferenceScan;
 import org.logdiff.analysis.replica.AtStart;
-import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.CutShort;
 import org.logdiff.analysis.replica.LastStop;
 import org.logdiff.analysis.replica.Replica;
@@ -81,60 +79,50 @@ final class DamageFindings {
                 + (stretch.spans() > 1 ? "; likewise for " + stretch.spans() + " batches" : ""),
             "5.3 q"));
     tail.flatMap(t -> step(t, replica.lastStop(), span.expectedOffset())).ifPresent(steps::add);
-    Finding finding =
-        new FindingBuilder(
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(
                 kind,
-                Fingerprint.of(
-                    kind,
-                    context.partition() + "/" + span.file().getFileName(),
-                    context.topicId(),
-                    Fingerprint.node(replica.nodeId(), replica.name()),
+                context.partition() + "/" + span.file().getFileName(),
+                context.topicId(),
+                Fingerprint.node(replica.nodeId(), replica.name()),
+                null,
+                position),
+            replica.name(),
+            overlap
+                .map(SegmentOverlap::inWords)
+                .orElse(
+                    summary(
+                        replica,
+                        replica.originalLength(span.file(), damage.position(), damage.length()),
+                        isTorn)))
+        .among(null, blocking.stream().toList())
+        .detail(
+            Detail.NONE
+                .with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
+                .with(Detail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
+        .reasoning(steps)
+        .effects(
+            List.of(
+                new Effect(
+                    replica.name(),
                     null,
-                    position),
-                replica.name(),
-                overlap
-                    .map(SegmentOverlap::inWords)
-                    .orElse(
-                        summary(
-                            replica,
-                            replica.originalLength(span.file(), damage.position(), damage.length()),
-                            isTorn)))
-            .among(null, blocking.stream().toList())
-            .detail(
-                Detail.NONE
-                    .with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
-                    .with(Detail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
-            .reasoning(steps)
-            .effects(
-                List.of(
-                    new Effect(
-                        replica.name(),
-                        null,
-                        overlap.isPresent() ? SegmentOverlap.EFFECT : effect(tail),
-                        null)))
-            .exhibits(
-                List.of(
-                    new Exhibit(
-                        replica.name(),
-                        span.file(),
-                        damage.position(),
-                        damage.length(),
-                        null,
-                        damage.field() + " stored " + damage.stored())))
-            .readings(
-                tail.filter(t -> t == TailCase.UNKNOWN)
-                    .map(t -> bothReadings())
-                    .orElseGet(() -> isTorn ? List.of() : ifCutShort(replica.view(), span)))
-            .build();
-    return mayBeOfReplacedSegment(replica, span) ? ReplacedSegmentDoubt.addedTo(finding) : finding;
-  }
-
-  /** Only an index shows that a log without damaged bytes is truncated. */
-  private static boolean mayBeOfReplacedSegment(Replica replica, DifferenceScan.DamagedSpan span) {
-    return span.damage().length() == 0
-        && replica.segments().stream()
-            .filter(segment -> segment.log().path().equals(span.file()))
-            .anyMatch(segment -> Copying.mayHaveOverlappedCleaning(replica, segment, false));
+                    overlap.isPresent() ? SegmentOverlap.EFFECT : effect(tail),
+                    null)))
+        .exhibits(
+            List.of(
+                new Exhibit(
+                    replica.name(),
+                    span.file(),
+                    damage.position(),
+                    damage.length(),
+                    null,
+                    damage.field() + " stored " + damage.stored())))
+        .readings(
+            tail.filter(t -> t == TailCase.UNKNOWN)
+                .map(t -> bothReadings())
+                .orElseGet(() -> isTorn ? List.of() : ifCutShort(replica.view(), span)))
+        .build();
   }
 
   /**

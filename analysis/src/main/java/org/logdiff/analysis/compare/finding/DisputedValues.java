@@ -9,6 +9,7 @@ import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.compare.diagnosis.cause.CleanedPastHighWatermark;
+import org.logdiff.analysis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.compare.diagnosis.cause.RestoredReplica;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -83,7 +84,7 @@ final class DisputedValues {
         .build()
         .withDetail(
             Detail.NONE
-                .with(Detail.Fact.NO_CAUSE_FITS, dispute.has(RestoredReplica.Event.class))
+                .with(Detail.Fact.NO_CAUSE_FITS, noCauseFits(dispute))
                 .with(Detail.Fact.TOO_FEW_OFFSETS, count != null)
                 .with(
                     Detail.Fact.PROBABLY_NOT_DELETED,
@@ -104,11 +105,15 @@ final class DisputedValues {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
+  private static boolean noCauseFits(Explanation dispute) {
+    return dispute.has(RestoredReplica.Event.class) && !dispute.has(LostRange.Event.class);
+  }
+
   private static String whyOpen(Explanation dispute) {
     if (dispute.count() != null) {
       return "too few offsets are empty for all such keys to have been deleted";
     }
-    if (!dispute.has(RestoredReplica.Event.class)) {
+    if (!noCauseFits(dispute)) {
       return "these files do not show which replica is correct";
     }
     return "the history of the ISR rules out a missed tombstone, and no known cause fits all the evidence"

@@ -181,6 +181,7 @@ public final class KeyFindings {
             isLatent ? "law V, 5.1 e" : "law V, 5.1 d"));
     steps.addAll(place.steps());
     List<String> assumptions = new ArrayList<>(CLEANER_ASSUMPTIONS);
+    assumptions.add(CommonAssumptions.DISKS_KEEP_SEGMENTS);
     assumptions.addAll(place.assumptions());
     Exhibits exhibits = new Exhibits();
     exhibits.batch(replica, judgement.offset(), "the value that should be deleted");

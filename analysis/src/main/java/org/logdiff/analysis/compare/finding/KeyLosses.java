@@ -121,7 +121,7 @@ final class KeyLosses {
     boolean hasOneOffset = groups.offsetsOf(groups.keyAt(group.first())).length == 1;
     withSeveralOffsets.set(group.first(), group.last() + 1, !hasOneOffset);
     Map<Causes, List<KeyGroups.Range>> byCauses = new LinkedHashMap<>();
-    if (!asksEachKey && !search.needsEachKey()) {
+    if (!asksEachKey) {
       Bisection.divide(
           group,
           widestStep(group),

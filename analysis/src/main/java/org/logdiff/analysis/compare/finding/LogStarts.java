@@ -212,7 +212,9 @@ final class LogStarts {
       newestMs = hasData(batch) ? Math.max(newestMs, batch.maxTimestamp()) : newestMs;
     }
     long clusterMs = Objects.requireNonNullElse(placement.asOfMs(), 0L);
-    if (retention.hasExpired(newestMs, clusterMs)) { // expired
+    // Kafka has not removed these files, so an assumed retention does not excuse their loss.
+    boolean mayHaveExpired = !mayLackFiles(replica) || retention.assumedSettings().isEmpty();
+    if (mayHaveExpired && retention.hasExpired(newestMs, clusterMs)) { // expired
       return Optional.empty();
     }
     EarlierRetention history =
@@ -221,7 +223,7 @@ final class LogStarts {
     // A change of settings dates the deletion. The time of a file may only be that of its last
     // copy.
     long atMs = earlier.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
-    if (retention.hasExpired(newestMs, atMs)) { // expired
+    if (mayHaveExpired && retention.hasExpired(newestMs, atMs)) { // expired
       return Optional.empty();
     }
     boolean hasSign =
@@ -253,7 +255,7 @@ final class LogStarts {
     for (SegmentCursor batch = batches.next();
         batch != null && batch.baseOffset() <= offsets.last();
         batch = batches.next()) {
-      if (hasData(batch) && !retention.hasExpired(batch.maxTimestamp(), atMs)) {
+      if (hasData(batch) && !(mayHaveExpired && retention.hasExpired(batch.maxTimestamp(), atMs))) {
         return Optional.of(
             new Gap(
                 replica,

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
-import org.logdiff.analysis.compare.diagnosis.cause.IncompleteCopy;
+import org.logdiff.analysis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.compare.diagnosis.cause.UncleanElection;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -50,13 +50,15 @@ public final class LostValueFindings {
                 + offset
                 + (isCutOff
                     ? ": the record that had superseded it there was truncated"
-                    : ", and nothing explains why"))
+                    : event instanceof LostRange.Event range
+                        ? ", and has no batch from there to offset "
+                            + (range.goesOnAt() - 1)
+                            + ", as after the loss of a segment"
+                        : ", and nothing explains why"))
         .event(
             isCutOff
                 ? LifeEvent.TAIL_CUT_OFF
-                : event instanceof IncompleteCopy.Event
-                    ? LifeEvent.INCOMPLETE_COPY
-                    : LifeEvent.UNKNOWN)
+                : event instanceof LostRange.Event ? LifeEvent.LOST_SEGMENT : LifeEvent.UNKNOWN)
         .records(offset)
         .confidence(Confidence.DERIVED)
         .at(offset)
@@ -81,25 +83,16 @@ public final class LostValueFindings {
   /** Why no deletion explains it. */
   static List<Step> reasons(PartitionContext context, ValueFindings.Case lost) {
     String name = context.name(lost.cause().replica());
-    if (lost.cause().event() instanceof IncompleteCopy.Event segment) {
+    if (lost.cause().event() instanceof LostRange.Event range && lost.explanation().inSync() < 0) {
       return List.of(
           new Step(
               Confidence.OBSERVED,
-              name + " has no batch from there to " + (segment.goesOnAt() - 1),
+              name + " has no batch from there to " + (range.goesOnAt() - 1),
               null),
-          segment.lostBeside() >= 0
-              ? new Step(
-                  Confidence.DERIVED,
-                  "compaction does not explain the missing record at offset "
-                      + segment.lostBeside()
-                      + ", so other records missing there prove no deletion",
-                  "law V, 5.1 g")
-              : new Step(
-                  Confidence.INFERRED,
-                  "a segment ends there, and "
-                      + segment.keys()
-                      + " keys that others have are missing: one lost segment explains them all",
-                  "5.1 g"));
+          new Step(
+              Confidence.DERIVED,
+              "compaction does not explain all the records that are missing there, so none of them proves a deletion",
+              "law V, 5.1 g"));
     }
     if (lost.explanation().inSync() >= 0) {
       return List.of(

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.CopyDoubts;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.bulk.LazyList;
@@ -53,6 +54,7 @@ public final class PartitionFindings {
   private final CoordinatorWord coordinator;
   private final ScanRequest request;
   private final List<NotExamined> notes;
+  private final CopyDoubts copies;
 
   /**
    * @param notes what could not be examined so far; takes more
@@ -70,6 +72,7 @@ public final class PartitionFindings {
     survey = evidence.survey();
     replicas = context.replicas();
     ranges = context.ranges();
+    copies = ComparedCopies.doubtsOf(evidence);
   }
 
   /**
@@ -217,12 +220,12 @@ public final class PartitionFindings {
     TraceAssumptions traces = new TraceAssumptions(evidence, diagnosis.assumedPresent());
     SkippedMarkerAssumptions times = new SkippedMarkerAssumptions(evidence);
     LeaderChangeAssumptions leaders = new LeaderChangeAssumptions(evidence);
-    MergedSegments merged = new MergedSegments(replicas);
+
     Spool<Finding> findings = request.listing().spool();
     for (Finding loss : losses) {
       Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
       Finding assuming = leaders.addedTo(times.addedTo(traces.addedTo(withOutage)));
-      findings.accept(withChoice(withObservations(merged.addedTo(assuming))));
+      findings.accept(withChoice(withObservations(assuming)));
     }
     return findings.toList();
   }
@@ -230,10 +233,11 @@ public final class PartitionFindings {
   private List<Finding> settled(List<Finding> findings, List<NotExamined> intoNotes)
       throws IOException {
     Set<String> seen = new HashSet<>();
-    return SharedLosses.settle(
-        LazyList.filter(
-            new GapLaw(replicas, ranges).enforce(findings, intoNotes),
-            finding -> seen.add(finding.fingerprint())));
+    return copies.revised(
+        SharedLosses.settle(
+            LazyList.filter(
+                new GapLaw(replicas, ranges).enforce(findings, intoNotes),
+                finding -> seen.add(finding.fingerprint()))));
   }
 
   /**
@@ -310,6 +314,7 @@ public final class PartitionFindings {
               .noneMatch(
                   finding ->
                       finding.kind() == FindingKind.DAMAGED_BATCH
+                          && !finding.mayBeOfIncompleteCopy()
                           && name.equals(finding.replica()))) {
         continue;
       }
@@ -336,7 +341,7 @@ public final class PartitionFindings {
   }
 
   /** Once for each replica that may have kept aborted records, or removed committed ones. */
-  private void noteKeptData() {
+  private void noteKeptData() throws IOException {
     PartitionTransactions transactions = evidence.transactions();
     for (int r = 0; r < replicas.size(); r++) {
       for (KeptData.Kept kept : transactions.kept()) {
@@ -347,7 +352,8 @@ public final class PartitionFindings {
                     && !transactions.endsOtherwise(r, part, false));
         if (isInDoubt
             && transactions.loss(part, r).isEmpty()
-            && ranges.get(r).covers(part.firstOffset())) {
+            && ranges.get(r).covers(part.firstOffset())
+            && copies.limitsOf(kept.replica()).vouchesForCleanerCheckpoint()) {
           notes.add(
               new NotExamined(
                   context.name(r),

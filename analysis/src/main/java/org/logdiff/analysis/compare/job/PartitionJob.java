@@ -326,6 +326,7 @@ public final class PartitionJob {
           new SplitTransactions(
                   partition, topicId, compared.replicas(), examined.ledger(), witnesses.siblings())
               .of(compared.findings()));
+      comparison.addCopyDoubts(compared);
       Impacts.addTo(compared, examined, cluster.leadership().events(), scratch, share.heapBytes());
       ExpiredEntries.addTo(
           compared,

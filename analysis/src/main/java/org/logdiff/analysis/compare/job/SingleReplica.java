@@ -164,7 +164,7 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     open.forEach(
         each -> OpenDataNotes.joined(partition.toString(), each, losses).ifPresent(questions::add));
     if (questions.isEmpty()
-        && findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
+        && findings.stream().noneMatch(each -> each.kind().severity() == Severity.ERROR)) {
       return Optional.empty();
     }
     notes.addAll(questions);

@@ -246,7 +246,7 @@ public final class PartitionRiskAssessment {
         news.stream()
             .filter(
                 f ->
-                    f.severity() == Severity.ERROR
+                    f.kind().severity() == Severity.ERROR
                         && KindMeaning.of(f) != KindMeaning.GONE_BEFORE_CATCH_UP
                         && !isLostAtStart(f)
                         && !KindTable.lacksBeginning(f))

@@ -314,19 +314,22 @@ record ClusterWords(Subject subject) {
             .distinct()
             .toList();
     return new AdviceBuilder(
-            "Check that the files of " + subject.broker() + " were copied completely")
+            "Check that the fault is on " + subject.broker() + ", and not only in this copy")
         .sayIf(
             subject.has(SEGMENT_MAY_BE_REPLACED),
-            "On a running broker, the log cleaner can replace or merge segments while their files are copied. Keep this copy, take a new one, and repeat the logdiff command that gave this plan. Go on only if that command reports a fault at these offsets again. If it then blames other brokers for these offsets, do not rebuild those brokers: the cleaner may have removed evidence that only this copy has.")
-        .say(
-            "If these are copies, compare the names and sizes of the files"
+            "The log cleaner can replace or merge segments while their files are copied. Keep this copy, and repeat this command on a new copy, on the broker's own log dir, or with --bootstrap-server. The fault is confirmed if that run finds it at the same offsets, even if it has the same doubt. If it finds no fault there, stop here.")
+        .sayIf(
+            !subject.has(SEGMENT_MAY_BE_REPLACED) || !files.isEmpty(),
+            "Compare the names and sizes of the files"
                 + ofPartitions()
                 + " with the broker's own"
                 + (files.isEmpty() ? "" : " (" + Words.some(files, 3) + ")")
-                + ". Copy again what differs, if possible while the broker is stopped, and run logdiff again. Do nothing to the broker before.")
+                + ". The fault is confirmed if they are the same, or if logdiff has read the broker's own files. Otherwise copy again what differs, and run logdiff again.")
         .sayIf(
             subject.has(REBUILD_IF_COPY_IS_WHOLE),
-            "If the broker's own files are the same, its replica is damaged. Compare the other replicas without it. If they agree, rebuild it as logdiff explain unexplained-loss shows.")
+            subject.targets().stream().allMatch(each -> each.assessment().isCompared())
+                ? "The steps up to the backup are safe either way, and need not wait for this check."
+                : "If it is confirmed, compare all replicas. That plan has the repair.")
         .build();
   }
 

@@ -40,6 +40,7 @@ final class PreconditionWords {
           "the ISR has " + subject.ofEach(target -> any(target.leaders().candidates()));
       case ALL_REPLICAS_IN_ISR -> "all replicas are in the ISR";
       case COPIES_SAVED -> "the copies are saved";
+      case FAULT_CONFIRMED -> "the fault is on the broker, and not only in the copy";
       case SOURCE_COMPARED -> "the comparison has found nothing against the leader's replica";
       case SOURCE_LEADS ->
           "the leader is "

@@ -37,6 +37,7 @@ import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.SaveWords;
 import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -224,6 +225,10 @@ public final class PlanScript {
                   ? PlanWords.of(action).title()
                   : "Keep compaction paused",
               ofTopics("pause_compaction", paused, partition -> ""));
+        }
+        if (action.targets().stream()
+            .anyMatch(each -> each.preconditions().contains(Precondition.FAULT_CONFIRMED))) {
+          addOnce("Ask whether the fault is confirmed", "confirm_fault", List::of);
         }
         addGateBefore(action);
         Optional<Action> ifRunning = reassignmentInsteadOf(action);
@@ -552,7 +557,7 @@ public final class PlanScript {
             // The rebuild checks the ISR, and the comparison at the end finds what is undecided.
             case KEEP_STOPPED, START_IN_ORDER, WIDEN_ISR, COMPLETE_EVIDENCE -> "remark";
             case DECIDE -> "ask_question";
-            case COPY_AGAIN -> "for_next_round";
+            case COPY_AGAIN -> isRepairedOnceConfirmed(action) ? "remark" : "for_next_round";
             case SAVE_COPIES -> "save_copies";
             case COMPARE -> "compare";
             case START_BROKER -> broker == null ? function : "start_by_hand " + broker;
@@ -560,6 +565,15 @@ public final class PlanScript {
           };
     }
     return new Call(function, script.lines(PlanWords.of(action)));
+  }
+
+  /** The comparison's plan goes on after the check of a copy, and asks for its result in time. */
+  private static boolean isRepairedOnceConfirmed(Action check) {
+    return check.targets().stream()
+        .allMatch(
+            each ->
+                each.assessment().isCompared()
+                    && each.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy));
   }
 
   /** The script must not end as if it had made a change that it has only shown. */

@@ -416,15 +416,15 @@ public final class Causes {
     int all = others.size();
     others.removeAll(
         List.of(
-            CommonAssumptions.CLEANERS_KEEP_TOMBSTONES, CommonAssumptions.CLEANERS_KEEP_MARKERS));
-    boolean needsIndexes = others.remove(CommonAssumptions.INDEXES_WERE_INTACT);
+            CommonAssumptions.CLEANERS_KEEP_TOMBSTONES,
+            CommonAssumptions.CLEANERS_KEEP_MARKERS,
+            CommonAssumptions.INDEXES_WERE_INTACT,
+            CommonAssumptions.DISKS_KEEP_SEGMENTS));
     if (all == 0) {
       return "inferred from the files; --verbose has the reasoning";
     }
     if (others.isEmpty()) {
-      return "certain, unless Kafka's cleaner "
-          + (needsIndexes ? "or a .txnindex file " : "")
-          + "is faulty";
+      return "certain, unless Kafka's cleaner is faulty or a disk has lost files";
     }
     List<String> where = PlacedFinding.partitions(inferred);
     boolean isEverywhere =
@@ -451,9 +451,18 @@ public final class Causes {
 
   /** The {@link #certainty}, if the files fit more than one cause or "correct" is not proven. */
   private Optional<String> doubt() {
-    return Stream.of(openCause(), assumptionsOfCorrect(), assumedCrash())
+    return Stream.of(openCause(), assumptionsOfCorrect(), assumedCrash(), assumedCopy())
         .flatMap(Optional::stream)
         .reduce((first, second) -> first + "; " + second);
+  }
+
+  private Optional<String> assumedCopy() {
+    return causes.stream()
+        .filter(Causes::isGrave)
+        .flatMap(cause -> cause.findings().stream())
+        .filter(placed -> placed.finding().mayBeOfIncompleteCopy())
+        .findAny()
+        .map(any -> "the copy alone does not prove a fault on the broker");
   }
 
   private Optional<String> assumedCrash() {

@@ -93,7 +93,7 @@ final class FindingsOfKind implements Cause {
                 .filter(each -> KindTable.of(each.finding()).consequence() == consequence)
                 .toList());
     String who = replicas.isEmpty() ? "a broker" : Words.or(replicas);
-    if (first.mayBeOfIncompleteCopy()) {
+    if (first.mayBeOfIncompleteCopy() && consequence != Consequence.COPY_MAY_BE_TORN) {
       return Optional.of(SEGMENTS_ARE_MISSING);
     }
     if (mayLackMetadata()) {
@@ -139,12 +139,9 @@ final class FindingsOfKind implements Cause {
           case RECORDS_ARE_UNACCOUNTED -> "Some records are not accounted for.";
           case FILES_DISAGREE -> "Some files contradict each other.";
           case COMPACTION_HAS_STALLED -> "Compaction has stalled.";
-          case SEGMENT_IS_CORRUPT ->
-              findings.stream()
-                      .allMatch(
-                          each -> each.finding().detail().has(Fact.MAY_BE_OF_REPLACED_SEGMENT))
-                  ? "A log segment is truncated, or was replaced during the copy."
-                  : "A log segment is corrupt.";
+          case COPY_MAY_BE_TORN ->
+              "Either a log changed while its files were copied, or a replica has a fault.";
+          case SEGMENT_IS_CORRUPT -> "A log segment is corrupt.";
           case KEYS_ARE_DISPUTED -> "The replicas disagree about some keys.";
           case CONSUMERS_ARE_BLOCKED -> "An open transaction blocks read_committed consumers.";
           case LOST_ON_ALL_REPLICAS -> "Committed records were lost on all replicas.";

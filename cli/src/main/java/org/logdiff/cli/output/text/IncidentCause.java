@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.Words;
  * @param subject names some brokers at the beginning of a sentence
  */
 record IncidentCause(List<PartitionDifference> partitions, Function<List<String>, String> subject) {
+  private static final String WITH_SEGMENT = "with a segment file";
   private static final int MOST_BROKERS = 3;
 
   boolean isProven() {
@@ -153,7 +154,10 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
       return notAllDeleted(tooMany);
     }
     List<PlacedFinding> probable = open.stream().filter(PlacedFinding::isLoss).toList();
-    String how = room == Room.AMPLE ? " " + rivals(open) : "";
+    String how =
+        room == Room.AMPLE
+            ? " " + rivals(open)
+            : rivals(open).contains(WITH_SEGMENT) ? " " + WITH_SEGMENT : "";
     if (probable.isEmpty()) {
       long keys =
           partitions.stream().mapToLong(each -> DifferingValues.count(each.partition())).sum();
@@ -233,6 +237,9 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
   }
 
   private static Optional<String> way(Reading cause) {
+    if (cause.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT)) {
+      return Optional.of(WITH_SEGMENT);
+    }
     if (cause.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.TAIL_CUT_OFF)) {
       return Optional.of("in an unclean leader election");
     }

@@ -22,6 +22,10 @@ for_next_round() {
   leave_out 'this step. Do it, and compare again for a new script.'
 }
 
+confirm_fault() {
+  confirm 'The copy alone does not prove the fault. Has a new copy, the broker or its own files confirmed it?'
+}
+
 # The last step of a plan that waits for an answer. Its partitions stay as they are until the next round.
 ask_question() {
   remark

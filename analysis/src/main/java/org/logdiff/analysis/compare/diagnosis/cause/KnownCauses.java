@@ -45,9 +45,9 @@ public final class KnownCauses {
         new TombstoneMissedByAll(evidence),
         new RestoredReplica(evidence),
         new CleanedPastHighWatermark(evidence),
-        new UnknownLoss(evidence),
-        // Only several keys together show these.
-        new IncompleteCopy(evidence.context()),
+        new LostRange(evidence),
+        // Only several keys together show this.
+
         new TombstoneCount(evidence.partition()));
   }
 }

@@ -54,7 +54,7 @@ import org.logdiff.analysis.transaction.MissedEnd;
  *
  * finding: lost-abort-marker on kafka2
  *   cause: lost-abort-marker (misled-cleaner)
- *   cause: unexplained-loss (unknown)
+ *   cause: unexplained-loss (lost-segment)
  * verdict: kafka1 correct, kafka2 wrong, kafka3 correct
  * </pre>
  */

@@ -38,7 +38,7 @@ record MissedValue() implements Cause {
   public void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) {
     if (tombstone.offsetOnLoser() >= 0
         && tombstone.offsetOnLoser() < inquiry.difference().offset()) {
-      inquiry.add(tombstone.loser(), POSSIBLE, new UnknownLoss.Event());
+      inquiry.add(tombstone.loser(), POSSIBLE, new LostRange.Unexplained());
     }
   }
 }

@@ -35,7 +35,7 @@ import org.logdiff.analysis.transaction.MarkerLoss;
  * <p><b>In the files:</b> the gaps are too few, because each tombstone and each marker had an
  * offset of its own. The count does not show which keys were not deleted, so each key becomes
  * disputed: its causes that need no gap become traced, and a key without such a cause gets {@link
- * UnknownLoss}.
+ * LostRange}.
  *
  * <p><b>Ruled out</b> if every missed tombstone and every lost marker can have had an offset of its
  * own ({@link OffsetDemand}).
@@ -120,7 +120,7 @@ final class TombstoneCount implements CauseAcrossKeys {
     }
     for (KeyGroups.Range group : suspected) {
       Set<Optional<Rivals>> atEnds =
-          keys.needsEachKey() || group.size() <= SMALL_GROUP ? Set.of() : rivalsAtEnds(group, keys);
+          group.size() <= SMALL_GROUP ? Set.of() : rivalsAtEnds(group, keys);
       for (int position = group.first(); position <= group.last(); position++) {
         int key = groups.keyAt(position);
         Optional<Rivals> own =
@@ -253,7 +253,8 @@ final class TombstoneCount implements CauseAcrossKeys {
           .losers()
           .forEach(
               loser ->
-                  causes.add(new PossibleCause(loser, Support.TRACED, new UnknownLoss.Event())));
+                  causes.add(
+                      new PossibleCause(loser, Support.TRACED, new LostRange.Unexplained())));
     }
     return new Explanation(
         explanation.difference(), explanation.tombstone(), causes, explanation.inSync(), count);

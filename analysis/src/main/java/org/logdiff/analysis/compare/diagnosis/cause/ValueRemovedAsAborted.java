@@ -45,7 +45,9 @@ import org.logdiff.format.index.AbortedTxn;
  *   cause: lost-commit-marker (cleaner-bug)
  * finding: transaction-index-missing-entry on kafka3
  * finding: disputed-value
+ *   cause: missing-segment on kafka3 (incomplete-copy)
  *   cause: unexplained-loss on kafka3 (misled-cleaner)
+ *   cause: unexplained-loss on kafka3 (lost-segment)
  *   cause: lost-tombstone on kafka1 (away)
  *   cause: lost-tombstone on kafka2 (away)
  * verdict: kafka1 not-ruled-out, kafka2 wrong, kafka3 wrong

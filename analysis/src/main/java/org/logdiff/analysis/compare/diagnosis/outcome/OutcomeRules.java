@@ -18,7 +18,10 @@ public final class OutcomeRules {
     return new OutcomeRule.Table(
         List.of(new FewerFaults(evidence), new LoggedOutcome(evidence), new OwnMarker(evidence)),
         List.of(
-            List.of(new TombstonesInstead(evidence), new AbortMissedByOthers(evidence)),
+            List.of(
+                new TombstonesInstead(evidence),
+                new AbortMissedByOthers(evidence),
+                new RangeLostByOthers(evidence)),
             // A COMMIT that those have restored can be the rival.
             List.of(new RivalTransaction(evidence))));
   }

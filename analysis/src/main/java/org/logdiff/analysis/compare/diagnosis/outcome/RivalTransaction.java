@@ -28,7 +28,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * kafka3   .      k=2    .      a=1    .      COMMIT k=3
  *
  * finding: disputed-value
- *   cause: unexplained-loss on kafka1 (unknown)
+ *   cause: unexplained-loss on kafka1 (lost-segment)
  *   cause: lost-abort-marker on kafka2 (away)
  *   cause: lost-abort-marker on kafka3 (away)
  *   cause: lost-abort-marker on kafka1 (away)

@@ -1,0 +1,58 @@
+package org.logdiff.analysis.compare.finding;
+
+import org.logdiff.analysis.assess.CopyDoubts;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.Copying;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.format.TopicPartition;
+
+/** Gives {@link CopyDoubts} the outages and the ISR that a comparison knows. */
+public record ComparedCopies(PartitionEvidence evidence) implements CopyDoubts.Cluster {
+  public static CopyDoubts doubtsOf(PartitionEvidence evidence) {
+    PartitionContext context = evidence.context();
+    return new CopyDoubts(
+        context.replicas(),
+        context.cluster().policy() == ClusterWord.Policy.COMPACTED,
+        new ComparedCopies(evidence));
+  }
+
+  @Override
+  public boolean hadOutageAbove(int replica, long offset) {
+    return !mayBeOfOneRound(replica)
+        && evidence
+            .details()
+            .filter(all -> all.outages().above(offset).isShownAway(replica))
+            .isPresent();
+  }
+
+  @Override
+  public boolean mayBeCopiedFirst(int number) {
+    return evidence.context().ranges().get(number).wasReadEarlier()
+        || (evidence.context().replicas().get(number).copy().stillRuns()
+            && mayBeOfOneRound(number));
+  }
+
+  /** Whether a log ends before others, and neither the ISR nor the files' times show an outage. */
+  private boolean mayBeOfOneRound(int number) {
+    PartitionContext context = evidence.context();
+    Replica replica = context.replicas().get(number);
+    if (!context.isBehind(number)
+        || context.ranges().get(number).wasReadEarlier()
+        || !replica.copy().mayStillRun()
+        || replica.fetched().isPresent()) {
+      return false;
+    }
+    Placement placement =
+        context.cluster().placement(TopicPartition.parse(context.partition()).orElseThrow());
+    long ownMs = Copying.lastAppendMs(replica);
+    return replica.nodeId().filter(placement.outOfIsr()::containsKey).isEmpty()
+        && (ownMs < 0
+            || context.replicas().stream()
+                .allMatch(
+                    other -> Copying.lastAppendMs(other) < ownMs + BrokerCopy.ONE_COPYING_MS));
+  }
+}

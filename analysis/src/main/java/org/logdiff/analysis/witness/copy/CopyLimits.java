@@ -1,0 +1,125 @@
+package org.logdiff.analysis.witness.copy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.replica.Copying;
+import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.SegmentPath;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.index.TimeIndex;
+import org.logdiff.format.index.TimeIndexEntry;
+import org.logdiff.format.layout.LogFileName;
+
+/**
+ * The offsets and files for which the copy of one replica cannot vouch, because the log cleaner may
+ * have worked while the files were copied one by one. The cleaner replaces all files of a closed
+ * segment, and merges segments ({@code UnifiedLog.replaceSegments}, Kafka 4.4.0).
+ *
+ * @param replacedBelow the segments that begin below this offset can have indexes of another pass
+ *     than their log
+ * @param skipped the gaps between segments. The cleaner can have merged a segment from there into
+ *     one that was already copied
+ * @param laterPass after such a pass, the segments need not be those of any one moment
+ * @param merged the base offsets of the segments whose indexes are certainly of a later pass
+ */
+public record CopyLimits(
+    long replacedBelow, List<OffsetRange> skipped, LaterPass laterPass, List<Long> merged) {
+  /** Of a stopped broker, an idle partition, and files that logdiff has read from their broker. */
+  public static final CopyLimits NONE = new CopyLimits(0, List.of(), LaterPass.NO_SIGN, List.of());
+
+  /** A broker writes its high watermark checkpoint every five seconds. */
+  private static final long STILL_WRITTEN_MS = 15_000;
+
+  /** What speaks for a pass of the cleaner while the segments were copied. */
+  public enum LaterPass {
+    NO_SIGN,
+    /** The log was being written, and had rolled less than one round of copying before. */
+    POSSIBLE,
+    /** The cleaner's checkpoint is beyond the copy, or a merged segment lies beside its parts. */
+    SHOWN
+  }
+
+  /**
+   * @param isCompacted by the settings, as far as they are known
+   */
+  public static CopyLimits of(Replica replica, boolean isCompacted) throws IOException {
+    if (!replica.copy().mayHaveRun()
+        || replica.copy().wasSeenRunning()
+        || !(isCompacted || replica.cleanedTo().isPresent())) {
+      return NONE;
+    }
+    boolean isPassed = Copying.mayExplainCleanerOffset(replica);
+    long idleMs =
+        replica.highWatermark().orElse(0) > replica.logEndOffset() ? 0 : Copying.idleMs(replica);
+    if (!isPassed && idleMs > BrokerCopy.ONE_COPYING_MS) {
+      return NONE;
+    }
+    Segment last = replica.segments().get(replica.segments().size() - 1);
+    long replacedBelow = isPassed ? Long.MAX_VALUE : last.baseOffset();
+    List<Long> merged = new ArrayList<>();
+    boolean overlaps = false;
+    for (Segment segment : replica.segments()) {
+      if (segment.baseOffset() < replacedBelow && hasTimeIndexOfMergedSegment(replica, segment)) {
+        merged.add(segment.baseOffset());
+      }
+      overlaps |= LogEnd.of(segment) > segment.extent().nextBaseOffset();
+    }
+    return new CopyLimits(
+        replacedBelow,
+        replica.gapsBetweenSegments(),
+        isPassed || !merged.isEmpty() || overlaps
+            ? LaterPass.SHOWN
+            : idleMs >= 0 && idleMs <= STILL_WRITTEN_MS && hasRolledRecently(replica, last)
+                ? LaterPass.POSSIBLE
+                : LaterPass.NO_SIGN,
+        merged);
+  }
+
+  private static boolean hasRolledRecently(Replica replica, Segment active) throws IOException {
+    BatchLocator locator = new BatchLocator();
+    Optional<BatchLocator.Located> first =
+        locator.firstEndingAtOrAbove(replica, active.baseOffset());
+    Optional<BatchLocator.Located> last = locator.holding(replica, replica.logEndOffset() - 1);
+    return first.isEmpty()
+        || last.isEmpty()
+        || last.get().header().maxTimestamp() - first.get().header().maxTimestamp()
+            < BrokerCopy.ONE_COPYING_MS;
+  }
+
+  /**
+   * Damage does not give the last entry the offset and the timestamp of a later segment's batch.
+   */
+  private static boolean hasTimeIndexOfMergedSegment(Replica replica, Segment segment)
+      throws IOException {
+    Optional<TimeIndexEntry> last;
+    try {
+      last =
+          TimeIndex.lastEntry(replica.view(), SegmentPath.of(segment, LogFileName.Kind.TIME_INDEX));
+    } catch (IOException e) {
+      return false; // the checks report a file that is missing or cannot be read
+    }
+    long offset = last.map(entry -> entry.offset(segment.baseOffset())).orElse(-1L);
+    return offset >= segment.extent().nextBaseOffset()
+        && new BatchLocator()
+            .holding(replica, offset)
+            .filter(batch -> batch.header().maxTimestamp() == last.orElseThrow().timestamp())
+            .isPresent();
+  }
+
+  /** Otherwise the checkpoint can be of a pass that came after the segments were copied. */
+  public boolean vouchesForCleanerCheckpoint() {
+    return laterPass == LaterPass.NO_SIGN;
+  }
+
+  /** Whether the copy can have skipped the segment with one of some offsets. */
+  public boolean maySkip(OffsetRange offsets) {
+    return skipped.stream()
+        .anyMatch(gap -> gap.first() <= offsets.last() && offsets.first() <= gap.last());
+  }
+}

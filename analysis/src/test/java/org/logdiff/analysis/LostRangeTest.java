@@ -1,0 +1,99 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.report.ComparisonReport;
+
+/** A replica lacks the values of three consecutive keys. Each test has one row of the rule. */
+class LostRangeTest {
+  private static final String VALUES =
+      "a=1 | roll | i=1 j=1 k=1 | roll | f=1 f=2 f=3 f=4 f=5 | roll";
+  private static final String DELETION = "i=- j=- k=- | g=1 | clean";
+  private static final String MERGE = "f=6 | clean";
+
+  private static ComparisonReport compare(String... steps) {
+    return new WrittenCase("history: " + String.join(" | ", steps) + "\ngiven: metadata log")
+        .compare();
+  }
+
+  private static String verdict(String... steps) {
+    return WrittenCase.verdict(compare(steps));
+  }
+
+  private static String loses(int replica) {
+    return "kill %1$d | loses %1$d 1 | back %1$d".formatted(replica);
+  }
+
+  @Test
+  void twoReplicasThatStayedInTheIsrProveTheLoss() {
+    assertEquals("kafka1 correct, kafka2 correct, kafka3 wrong", verdict(VALUES, loses(3), MERGE));
+  }
+
+  @Test
+  void anOutageOfTheOthersLeavesBothCausesPossible() {
+    assertEquals(
+        "kafka1 probably-wrong, kafka2 not-ruled-out",
+        verdict(
+            "replicas 2 | brokers 3",
+            VALUES,
+            "kill 1 | f=7 f=8 | wait 5000 | back 1",
+            loses(2),
+            MERGE));
+  }
+
+  @Test
+  void aReplicaThatHasNotRestartedHasLostNoRangeWithinASegment() {
+    assertEquals(
+        "kafka1 correct, kafka2 wrong",
+        verdict("replicas 2 | brokers 3", VALUES, "kill 2", DELETION, "back 2"));
+  }
+
+  @Test
+  void twoReplicasThatLackTheSameRangeAreTwoWitnesses() {
+    assertEquals(
+        "kafka1 correct, kafka2 wrong, kafka3 correct",
+        verdict(
+            "brokers 4",
+            VALUES,
+            "wait 5000 | kill 1 | back 1 | kill 3 | back 3 | kill 2",
+            DELETION,
+            "back 2"));
+  }
+
+  @Test
+  void aReplicaThatWasCopiedFromTheOtherIsNoSecondWitness() {
+    String verdict =
+        verdict(
+            "brokers 4",
+            VALUES,
+            "kill 2 | f=7 f=8 | wait 5000 | back 2",
+            loses(1),
+            MERGE,
+            "replace 3 from 1");
+
+    assertEquals("kafka1 not-ruled-out, kafka2 probably-wrong, kafka3 not-ruled-out", verdict);
+  }
+
+  @Test
+  void thePlanForAMissingSegmentGoesOnOnceTheFaultIsConfirmed() {
+    List<Action> actions = Comparison.resultOf(compare(VALUES, "g=1 | lacks 3 1")).plan().actions();
+
+    assertEquals(ClusterAction.COPY_AGAIN, actions.get(0).type());
+    List<Action> waiting =
+        actions.stream()
+            .filter(each -> each.preconditions().contains(Precondition.FAULT_CONFIRMED))
+            .toList();
+    assertEquals(ClusterAction.REBUILD_BY_REASSIGNMENT, waiting.get(0).type());
+    assertTrue(
+        actions.subList(0, actions.indexOf(waiting.get(0))).stream()
+            .map(Action::type)
+            .toList()
+            .containsAll(List.of(ClusterAction.PAUSE_COMPACTION, ClusterAction.SAVE_COPIES)));
+  }
+}

@@ -1,0 +1,168 @@
+package org.logdiff.analysis;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.model.FileFault;
+import org.logdiff.analysis.model.OneFault;
+import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.analysis.model.RunningCopy;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.StatedBrokers;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
+
+/**
+ * Compares {@link RunningCopy copies of running brokers}, with and without the metadata log.
+ * Arguments: the first seed, and the number of seeds.
+ */
+final class RunningCopyCampaign {
+  private static final List<FileFault> FAULTS =
+      Stream.of(FileFault.values()).filter(FileFault::isOfSegment).toList();
+  private static final Set<String> REPAIRS =
+      Set.of(
+          "rebuild-by-reassignment",
+          "rebuild-on-disk",
+          "decide-keys",
+          "choose-values",
+          "choose-replica",
+          "salvage");
+
+  final List<String> violations = new ArrayList<>();
+  final Map<String, Integer> counts = new TreeMap<>();
+
+  public static void main(String[] args) {
+    long first = Long.parseLong(args[0]);
+    RunningCopyCampaign campaign = new RunningCopyCampaign();
+    LongStream.range(first, first + Long.parseLong(args[1]))
+        .forEach(
+            seed -> {
+              campaign.judgeHealthy(seed);
+              campaign.judgeFaulty(seed);
+            });
+    campaign.violations.forEach(System.out::println);
+    campaign.counts.forEach((row, count) -> System.out.printf("%6d  %s%n", count, row));
+    System.exit(campaign.violations.isEmpty() ? 0 : 1);
+  }
+
+  /** No replica is blamed, there is no error, and each doubt names the copy. */
+  void judgeHealthy(long seed) {
+    try (RamDirectory directory = new RamDirectory()) {
+      RunningCopy.Copies copies = RunningCopy.ofHealthy(seed, directory.path());
+      for (boolean hasMetadata : List.of(false, true)) {
+        Result<ComparisonReport> result =
+            compare(copies.cluster(), directory.path(), hasMetadata, seed % 2 == 0);
+        PartitionReport report = result.report().partitions().get(0);
+        String name = "seed " + seed + (hasMetadata ? " with" : " without") + " the metadata log: ";
+        count("healthy: " + report.verdict());
+        result.partition("foo-0").assessment().replicas().stream()
+            .filter(AssessedReplica::lacksSomething)
+            .forEach(each -> violations.add(name + each.name() + " is " + each.state()));
+        // The histories let a cleaner pause for days.
+        report.findings().stream()
+            .filter(each -> each.kind() != FindingKind.STALLED_CLEANER)
+            .filter(
+                each ->
+                    each.severity() == Severity.ERROR
+                        || (each.severity() == Severity.WARNING && !namesCopy(each)))
+            .map(Finding::summary)
+            .limit(1)
+            .forEach(each -> violations.add(name + each));
+        List<String> open =
+            report.notExamined().stream()
+                .filter(NotExamined::leavesVerdictOpen)
+                .map(NotExamined::why)
+                .toList();
+        if (!open.isEmpty()
+            && open.stream().noneMatch(each -> each.contains("copied"))
+            && report.findings().stream().noneMatch(RunningCopyCampaign::namesCopy)) {
+          violations.add(name + open.get(0));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** If the second copy is not green, its plan has a repair, and blames no sound replica. */
+  void judgeFaulty(long seed) {
+    try (RamDirectory directory = new RamDirectory()) {
+      FileFault fault = FAULTS.get((int) (seed / 3 % FAULTS.size()));
+      Optional<RunningCopy.Copies> copies = RunningCopy.after(fault, seed, directory.path());
+      if (copies.isEmpty() || Set.copyOf(copies.get().cluster().served().values()).size() == 1) {
+        return;
+      }
+      for (boolean hasMetadata : List.of(false, true)) {
+        Result<ComparisonReport> result =
+            compare(copies.get().cluster(), copies.get().directories().get(1), hasMetadata, true);
+        Verdict verdict = result.report().partitions().get(0).verdict();
+        count("faulty: " + verdict);
+        if (result.plan().actions().stream()
+            .noneMatch(each -> REPAIRS.contains(each.type().id()))) {
+          violations.add(
+              "seed %d, %s, %s the metadata log: %s, and the plan has no repair"
+                  .formatted(seed, fault, hasMetadata ? "with" : "without", verdict));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean namesCopy(Finding finding) {
+    return finding.mayBeOfIncompleteCopy()
+        || finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY);
+  }
+
+  private void count(String row) {
+    counts.merge(row, 1, Integer::sum);
+  }
+
+  /**
+   * @param isStatedRunning as by {@code --brokers-were running}
+   */
+  private static Result<ComparisonReport> compare(
+      OneFault cluster, Path copy, boolean hasMetadata, boolean isStatedRunning)
+      throws IOException {
+    List<Path> logDirs = Stream.of("kafka1", "kafka2", "kafka3").map(copy::resolve).toList();
+
+    for (Path logDir : logDirs) {
+      FileTime copied = Files.getLastModifiedTime(logDir.resolve("replication-offset-checkpoint"));
+      Map<String, byte[]> metadata =
+          hasMetadata ? OneFaultCampaign.metadataOf(cluster, copied.toMillis()) : Map.of();
+      for (Map.Entry<String, byte[]> each : metadata.entrySet()) {
+        Path file = logDir.resolve(each.getKey());
+        Files.createDirectories(file.getParent());
+        Files.setLastModifiedTime(Files.write(file, each.getValue()), copied);
+      }
+    }
+
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      StatedBrokers.of(view).set(Optional.of(true).filter(any -> isStatedRunning));
+      return Comparison.result(
+          view,
+          ComparedHistory.request(logDirs, "foo", OperatorStatement.NONE, GivenConfig.NONE),
+          Progress.NONE);
+    }
+  }
+}
