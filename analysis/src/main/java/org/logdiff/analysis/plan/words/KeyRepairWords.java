@@ -96,7 +96,7 @@ record KeyRepairWords(Subject subject) {
   Command undoFromBackup() {
     return Command.of("logdiff \"${SAVED:?}\"/*", "--quiet --also-decided")
         .andPartitions(subject.directories())
-        .and("--disputed-keys undo.jsonl", "--plan-script undo.sh;")
+        .and("--disputed-keys undo.jsonl", "--plan-script undo.sh", "|| [ $? != 2 ] &&")
         .and("bash undo.sh --execute", "--write-keys undo.jsonl", PUT_BACK_ALL, CLUSTER);
   }
 

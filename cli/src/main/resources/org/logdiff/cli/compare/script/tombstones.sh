@@ -25,7 +25,8 @@ pass_gate() {
     script_step tombstones "--work=$work" "--copies=$backup" "--decided-by=$decided_by" "--journal=$journal" ||
       stop 'no tombstone was written.'
     [ ! -t 3 ] || confirm 'Should this change be written?'
-    printf 'To undo the change of all keys: cp %q %q; logdiff %q --quiet --plan-script undo.sh; bash undo.sh --execute --write-keys %q --put-back-all %q %q\n' \
+    # shellcheck disable=SC2016
+    printf 'To undo the change of all keys: cp %q %q && { logdiff %q --quiet --plan-script undo.sh || [ $? != 2 ]; } && bash undo.sh --execute --write-keys %q --put-back-all %q %q\n' \
       "$backup.jsonl" "$saved" "$backup" "$saved" "$BOOTSTRAP_SERVER" "$COMMAND_CONFIG"
     say 'To put only one value back, write --put-back KEY in place of --put-back-all.'
     describe
