@@ -121,6 +121,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
       write(owner(partition), partition, "a=open", "b", "c=open");
       write(plain(), partition, "c=newer");
     }
+    write(owner(COMMITTED), COMMITTED, "n=open");
     awaitIsr();
     lead(2);
     write(plain(), TAIL, "a=old");
@@ -175,7 +176,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
             write(plain(), partition, FILLER + "=1");
           }
           List<String> old = List.of("a=old", "b=old", "c=newer");
-          return read(COMMITTED, "read_uncommitted").equals(List.of("a=open", "c=newer"))
+          return read(COMMITTED, "read_uncommitted").equals(List.of("a=open", "c=newer", "n=open"))
               && read(ABORTED, "read_uncommitted").equals(old)
               && read(STOPPED, "read_uncommitted").equals(old);
         });
@@ -192,7 +193,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
     expectRecords(ABORTED, "a=old", "a=open", "b=old", "b=null", "c=newer");
     expectRecords(STOPPED, "a=old", "a=open", "b=old", "b=null", "c=newer", "d=later");
     expectRecords(OTHER, "e=later", "e=later");
-    expectRecords(COMMITTED, "a=open", "a=old", "b=old", "c=newer");
+    expectRecords(COMMITTED, "a=open", "a=old", "b=old", "c=newer", "n=open", "n=null");
   }
 
   private void follow(String name, String question) throws Exception {
