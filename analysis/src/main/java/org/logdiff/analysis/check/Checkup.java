@@ -20,6 +20,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.check.start.LogDirStart;
 import org.logdiff.analysis.check.start.StartFindings;

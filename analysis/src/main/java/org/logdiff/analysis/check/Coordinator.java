@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.PartitionImage;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.Replica;

@@ -1,6 +1,12 @@
 package org.logdiff.analysis.check;
 
 import java.io.IOException;
+import org.logdiff.analysis.check.core.CheckContext;
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedLog;
+import org.logdiff.analysis.check.core.WalkedSpan;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.batch.SpanKind;

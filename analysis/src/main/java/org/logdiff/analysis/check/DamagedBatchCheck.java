@@ -2,6 +2,9 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import org.logdiff.analysis.check.account.SegmentTraces;
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedSpan;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.TailCase;
 import org.logdiff.analysis.report.FindingKind;

@@ -2,6 +2,8 @@ package org.logdiff.analysis.check;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.privacy.Shown;

@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.check.core.WalkedSpan;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.HeaderFields;

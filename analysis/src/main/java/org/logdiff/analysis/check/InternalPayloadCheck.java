@@ -1,6 +1,10 @@
 package org.logdiff.analysis.check;
 
 import java.util.Optional;
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedBatch;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.batch.RecordCursor;

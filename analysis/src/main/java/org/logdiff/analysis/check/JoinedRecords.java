@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;

@@ -1,6 +1,10 @@
 package org.logdiff.analysis.check;
 
 import java.util.function.Predicate;
+import org.logdiff.analysis.check.core.BatchCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedBatch;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;

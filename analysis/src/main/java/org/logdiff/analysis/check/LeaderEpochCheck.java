@@ -1,6 +1,11 @@
 package org.logdiff.analysis.check;
 
 import java.util.OptionalInt;
+import org.logdiff.analysis.check.core.BatchCheck;
+import org.logdiff.analysis.check.core.OrdinaryBatches;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedBatch;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.check.core.CheckContext;
+import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.start.DuplicateDirectories;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.PartitionCopy;

@@ -2,6 +2,9 @@ package org.logdiff.analysis.check;
 
 import java.util.Comparator;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.Confidence;

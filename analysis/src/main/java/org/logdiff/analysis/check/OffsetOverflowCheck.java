@@ -1,5 +1,8 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedSpan;
 import org.logdiff.analysis.report.FindingKind;
 
 /**

@@ -1,5 +1,7 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.WalkedBatch;
 import org.logdiff.format.batch.RecordCursor;
 
 /** A check that wants each record too. Few do, and a log has many records. */

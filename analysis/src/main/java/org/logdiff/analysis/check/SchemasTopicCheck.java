@@ -1,6 +1,9 @@
 package org.logdiff.analysis.check;
 
 import java.util.Optional;
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;

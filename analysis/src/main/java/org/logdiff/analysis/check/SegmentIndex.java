@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.logdiff.analysis.check.core.CheckContext;
+import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SegmentPath;
 import org.logdiff.format.Decoded;

@@ -1,5 +1,8 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedLog;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;

@@ -1,5 +1,7 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.replica.Replica;
 
 /**

@@ -2,6 +2,13 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.logdiff.analysis.check.core.FindingDraft;
+import org.logdiff.analysis.check.core.IndexCheck;
+import org.logdiff.analysis.check.core.OrdinaryBatches;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedBatch;
+import org.logdiff.analysis.check.core.WalkedLog;
+import org.logdiff.analysis.check.core.WalkedSpan;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SpanKind;

@@ -1,6 +1,9 @@
 package org.logdiff.analysis.check;
 
 import java.util.List;
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.TransactionIndexCheck;
 
 /** The checks of what a replica's log, indexes and snapshots say of producers and transactions. */
 final class TransactionChecks {

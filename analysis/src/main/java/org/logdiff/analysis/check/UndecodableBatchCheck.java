@@ -1,5 +1,8 @@
 package org.logdiff.analysis.check;
 
+import org.logdiff.analysis.check.core.ReplicaCheck;
+import org.logdiff.analysis.check.core.ReplicaFindings;
+import org.logdiff.analysis.check.core.WalkedBatch;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.FormatLimits;
 import org.logdiff.format.batch.Compression;

@@ -11,7 +11,7 @@ import org.logdiff.analysis.assess.CopyDoubts;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.bulk.LossOptions;
-import org.logdiff.analysis.check.ComparedIndexCheck;
+import org.logdiff.analysis.check.core.ComparedIndexCheck;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.io.IOException;
 
@@ -6,7 +6,7 @@ import java.io.IOException;
  * A check that wants batches too: each that is not {@link OrdinaryBatches ordinary}, and of the
  * others those that it names.
  */
-interface BatchCheck extends ReplicaCheck {
+public interface BatchCheck extends ReplicaCheck {
   /**
    * A batch.
    *

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.nio.file.Path;
 import org.logdiff.format.Damage;
@@ -13,7 +13,7 @@ import org.logdiff.format.batch.SpanKind;
  * @param expectedOffset the lowest offset that was due here
  * @param reachesEnd whether it is the end of the file
  */
-record WalkedSpan(
+public record WalkedSpan(
     int segment,
     Path file,
     SpanKind kind,

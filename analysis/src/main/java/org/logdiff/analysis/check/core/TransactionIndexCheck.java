@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ import org.logdiff.format.layout.LogFileName;
  * ProducerStateManager.lastStableOffset}, {@code TransactionIndex.collectAbortedTxns}, {@code
  * CleanedTransactionMetadata}, Kafka 4.4.0.
  */
-final class TransactionIndexCheck implements BatchCheck {
+public final class TransactionIndexCheck implements BatchCheck {
   private final ReplicaFindings findings;
   private final Replica replica;
   private final BatchLocator locator = new BatchLocator();
@@ -104,13 +104,13 @@ final class TransactionIndexCheck implements BatchCheck {
    * @param dataOffset where the data begins that it ends; NONE without any
    * @param oldestOpenOffset where the oldest open transaction of another producer begins, or NONE
    */
-  record Abort(
+  public record Abort(
       long producerId, long offset, long timestampMs, long dataOffset, long oldestOpenOffset) {}
 
-  record Marker(ProducerEvent.Kind kind, long offset) {}
+  public record Marker(ProducerEvent.Kind kind, long offset) {}
 
   /** The questions that only some entries raise. */
-  interface Log {
+  public interface Log {
     /** Whether damage can hide anything from one offset to another, both inclusive. */
     boolean hides(long first, long last);
 
@@ -153,7 +153,7 @@ final class TransactionIndexCheck implements BatchCheck {
 
   private record Missing(Abort abort, Exhibit marker) {}
 
-  TransactionIndexCheck(ReplicaFindings findings) {
+  public TransactionIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
     this.replica = findings.context().replica();
     this.entriesByFile =
@@ -194,7 +194,7 @@ final class TransactionIndexCheck implements BatchCheck {
   }
 
   /** Takes the next ABORT of the current segment. */
-  void abort(Abort abort, Log log) throws IOException {
+  public void abort(Abort abort, Log log) throws IOException {
     if (!isReadable) {
       return;
     }
@@ -222,7 +222,7 @@ final class TransactionIndexCheck implements BatchCheck {
     noteExcused();
   }
 
-  void noteExcused() {
+  public void noteExcused() {
     if (excused != null) {
       findings.note(pending.noteOn(excused));
     }
@@ -336,7 +336,7 @@ final class TransactionIndexCheck implements BatchCheck {
     endOfSegment(new Walked(replica.name(), state, null));
   }
 
-  void endOfSegment(Log log) {
+  public void endOfSegment(Log log) {
     Map<List<Long>, Numbered> byStart = new HashMap<>();
     open.values()
         .forEach(

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.io.IOException;
 
@@ -7,7 +7,7 @@ import java.io.IOException;
  * ReplicaFindings} what it has found. What it keeps has a stated bound, or grows with the number of
  * producers only.
  */
-interface ReplicaCheck {
+public interface ReplicaCheck {
 
   /** A segment begins. */
   default void segment(int segment) throws IOException {}

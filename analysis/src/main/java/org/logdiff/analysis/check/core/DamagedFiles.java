@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.logdiff.format.privacy.Shown;
  * producer snapshots, leader-epoch-checkpoint and partition.metadata. Whatever else is checked
  * leaves them out.
  */
-final class DamagedFiles {
+public final class DamagedFiles {
   private final Map<Path, Damaged> damaged = new LinkedHashMap<>();
 
   /** In formats of a later Kafka: no finding, but they cannot be held against the log either. */
@@ -35,7 +35,7 @@ final class DamagedFiles {
   private record Damaged(FindingKind kind, List<Damage> damages) {}
 
   /** Of a directory that is not there. */
-  static DamagedFiles none() {
+  public static DamagedFiles none() {
     return new DamagedFiles();
   }
 
@@ -44,7 +44,7 @@ final class DamagedFiles {
    *
    * @throws IOException if one cannot be read
    */
-  static DamagedFiles in(PartitionDirectory directory) throws IOException {
+  public static DamagedFiles in(PartitionDirectory directory) throws IOException {
     DamagedFiles files = new DamagedFiles();
     for (SegmentFiles segment : directory.segments()) {
       if (segment.transactionIndex().isPresent()) {
@@ -82,7 +82,7 @@ final class DamagedFiles {
   }
 
   /** All whose content is not to be relied on. */
-  Set<Path> paths() {
+  public Set<Path> paths() {
     Set<Path> all = new HashSet<>(damaged.keySet());
     all.addAll(later.keySet());
     return all;
@@ -93,14 +93,14 @@ final class DamagedFiles {
    *
    * @param replica its name
    */
-  List<NotExamined> notes(String replica) {
+  public List<NotExamined> notes(String replica) {
     return later.entrySet().stream()
         .map(entry -> SmallFiles.laterVersion(replica, entry.getKey(), entry.getValue()))
         .toList();
   }
 
   /** One finding for each file. */
-  List<FindingDraft> drafts(CheckContext context) {
+  public List<FindingDraft> drafts(CheckContext context) {
     List<FindingDraft> drafts = new ArrayList<>();
     damaged.forEach((file, what) -> drafts.add(draft(context, file, what)));
     return drafts;

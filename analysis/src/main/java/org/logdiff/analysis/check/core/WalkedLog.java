@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,9 +24,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * that point may have been further than this one, never behind it, but for producers that it forgot
  * ({@code producer.id.expiration.ms}).
  */
-final class WalkedLog {
+public final class WalkedLog {
   /** What is unknown or not there. */
-  static final long NONE = -1;
+  public static final long NONE = -1;
 
   /** Gaps and hidden offsets that are told apart; beyond that, they are taken to be everywhere. */
   private static final int RANGES = 1 << 16;
@@ -45,22 +45,22 @@ final class WalkedLog {
   /** By producer id, where the transactions begin that the broker takes for open at its start. */
   private final Map<Long, Long> inherited;
 
-  WalkedLog(Replica replica) {
+  public WalkedLog(Replica replica) {
     logStartOffset = replica.logStartOffset();
     inherited = InheritedTransactions.of(replica).firstOffsets();
   }
 
   /** The state of a producer; null if the log has shown nothing of it so far. */
-  ProducerState producer(long producerId) {
+  public ProducerState producer(long producerId) {
     return producers.of(producerId);
   }
 
   /** The producers whose transaction is open by the log so far. */
-  Stream<ProducerState> open() {
+  public Stream<ProducerState> open() {
     return producers.open();
   }
 
-  Collection<ProducerState> producers() {
+  public Collection<ProducerState> producers() {
     return producers.all();
   }
 
@@ -68,7 +68,7 @@ final class WalkedLog {
    * At the log's end: the transactions that the log does not show, and that the broker takes for
    * open by its producer snapshot, the oldest first.
    */
-  List<ProducerState> openBySnapshot(Replica replica) {
+  public List<ProducerState> openBySnapshot(Replica replica) {
     if (InheritedTransactions.mayBeOutdated(replica)) {
       return List.of();
     }
@@ -83,7 +83,7 @@ final class WalkedLog {
   }
 
   /** At the log's end: the producers with an open transaction, by the log or by the snapshot. */
-  List<ProducerState> openAtEnd(Replica replica) {
+  public List<ProducerState> openAtEnd(Replica replica) {
     return Stream.concat(
             producers.open().filter(open -> open.openLastOffset() >= missingFromOffset),
             openBySnapshot(replica).stream())
@@ -91,7 +91,7 @@ final class WalkedLog {
   }
 
   /** First offset of the oldest open transaction of any other producer; empty without one. */
-  Optional<Long> oldestOpenBut(long producerId) {
+  public Optional<Long> oldestOpenBut(long producerId) {
     for (ProducerState state : producers.openByFirstOffset().values()) {
       if (state.producerId() != producerId) {
         return Optional.of(state.openFirstOffset());
@@ -101,7 +101,7 @@ final class WalkedLog {
   }
 
   /** At the log's end: where its oldest open transaction holds the last stable offset. */
-  long lastStableOffset(Replica replica) {
+  public long lastStableOffset(Replica replica) {
     return openAtEnd(replica).stream()
         .mapToLong(open -> Math.max(open.openFirstOffset(), replica.logStartOffset()))
         .min()
@@ -109,32 +109,32 @@ final class WalkedLog {
   }
 
   /** First offset of the oldest open transaction that begins at an offset or later. */
-  Optional<Long> oldestOpenFrom(long offset) {
+  public Optional<Long> oldestOpenFrom(long offset) {
     return Optional.ofNullable(producers.openByFirstOffset().ceilingKey(offset));
   }
 
   /** Whether a transaction is open, and a gap that no damage explains lies before an offset. */
-  boolean isOpenAtGapBefore(long offset) {
+  public boolean isOpenAtGapBefore(long offset) {
     return nextOffset < offset && !isAfterHidden && producers.open().findAny().isPresent();
   }
 
   /** Offsets so far that have no batch here. */
-  OffsetRanges gaps() {
+  public OffsetRanges gaps() {
     return gaps;
   }
 
   /** Whether damage can hide anything from one offset to another, both inclusive. */
-  boolean hides(long first, long last) {
+  public boolean hides(long first, long last) {
     return hidden.intersects(first, last) || isAfterHidden && last >= nextOffset;
   }
 
   /** The offset after the last batch; NONE before the first. */
-  long nextOffset() {
+  public long nextOffset() {
     return nextOffset;
   }
 
   /** From here to the next batch nothing is known. */
-  void damaged(long expectedOffset) {
+  public void damaged(long expectedOffset) {
     if (nextOffset == NONE) {
       nextOffset = expectedOffset;
     }
@@ -142,20 +142,20 @@ final class WalkedLog {
   }
 
   /** A segment is missing here, in which any of the open transactions may have ended. */
-  void missing(long expectedOffset) {
+  public void missing(long expectedOffset) {
     damaged(expectedOffset);
     missingFromOffset = expectedOffset;
   }
 
   /** The log ends; what damage hides at its end is hidden for good. */
-  void ended() {
+  public void ended() {
     if (isAfterHidden) {
       hidden.add(Math.max(0, nextOffset), Long.MAX_VALUE - 1);
     }
   }
 
   /** The next batch begins at an offset: what lies between has no batch, or damage hides it. */
-  void reach(long base) {
+  public void reach(long base) {
     if (nextOffset != NONE && base > nextOffset) {
       (isAfterHidden ? hidden : gaps).add(nextOffset, base - 1);
     }
@@ -166,7 +166,7 @@ final class WalkedLog {
    * Takes a batch of magic 2, if it is data without a producer or {@link ProducerState#goOn} takes
    * it.
    */
-  boolean goOn(byte[] bytes, int at) {
+  public boolean goOn(byte[] bytes, int at) {
     long producerId = HeaderFields.producerId(bytes, at);
     if (producerId >= 0) {
       ProducerState state = producers.of(producerId);
@@ -182,7 +182,7 @@ final class WalkedLog {
   }
 
   /** Takes the batch that was reached. */
-  void apply(WalkedBatch batch) {
+  public void apply(WalkedBatch batch) {
     nextOffset = Math.max(nextOffset, batch.lastOffset() + 1);
     if (batch.header().hasProducerId() && !hasEndedBelowLogStart(batch)) {
       producers.add(batch.header(), batch.kind(), batch.coordinatorEpoch());

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,9 +17,9 @@ import org.logdiff.format.batch.SegmentCursor;
  * of the batch before the stretch, and change nothing but how far their producer has come ({@link
  * WalkedLog#goOn}).
  */
-final class OrdinaryBatches {
+public final class OrdinaryBatches {
   /** {@code message.max.bytes}, rounded. */
-  static final int LARGEST_BYTES = 1 << 20;
+  public static final int LARGEST_BYTES = 1 << 20;
 
   private final WalkedLog producers;
   private final BatchCheck[] checks;
@@ -42,7 +42,7 @@ final class OrdinaryBatches {
    * @param producers take note of each batch
    * @param checks to tell
    */
-  OrdinaryBatches(WalkedLog producers, List<BatchCheck> checks) {
+  public OrdinaryBatches(WalkedLog producers, List<BatchCheck> checks) {
     this.producers = producers;
     this.checks = checks.toArray(BatchCheck[]::new);
     byIndexes = new Wanted(checks.stream().filter(IndexCheck.class::isInstance).toList());
@@ -76,7 +76,7 @@ final class OrdinaryBatches {
   /**
    * Tells the stretch, if there is any. Nothing that follows is ordinary until a batch was told.
    */
-  void end() throws IOException {
+  public void end() throws IOException {
     if (isAny) {
       for (BatchCheck check : checks) {
         check.passed(this);
@@ -87,7 +87,7 @@ final class OrdinaryBatches {
   }
 
   /** A stretch may begin after a batch that all checks were told of. */
-  void startAfter(WalkedBatch batch) throws IOException {
+  public void startAfter(WalkedBatch batch) throws IOException {
     end();
     if (batch.header().magic() != RecordBatchHeader.MAGIC) {
       return;
@@ -101,7 +101,7 @@ final class OrdinaryBatches {
   }
 
   /** Takes the batch that a cursor stands on, if it is ordinary. */
-  boolean take(SegmentCursor batch) throws IOException {
+  public boolean take(SegmentCursor batch) throws IOException {
     arrayPosition = batch.position() - batch.at();
     boolean isOrdinary =
         !batch.isLegacy()
@@ -114,7 +114,7 @@ final class OrdinaryBatches {
   }
 
   /** Takes those that follow and can be {@link SegmentCursor#passAscending passed}, if ordinary. */
-  void takeFollowing(SegmentCursor batch) throws IOException {
+  public void takeFollowing(SegmentCursor batch) throws IOException {
     arrayPosition = batch.position() - batch.at();
     if (batch.passAscending(following)) {
       note(batch.array(), batch.at());
@@ -147,7 +147,7 @@ final class OrdinaryBatches {
   }
 
   /** The last one. */
-  WalkedBatch latest() {
+  public WalkedBatch latest() {
     return new WalkedBatch(
         segment,
         file,
@@ -158,27 +158,27 @@ final class OrdinaryBatches {
   }
 
   /** Of the last one, in the segment. */
-  long latestPosition() {
+  public long latestPosition() {
     return latestPosition;
   }
 
   /** Of the last one. */
-  long latestBaseOffset() {
+  public long latestBaseOffset() {
     return HeaderFields.baseOffset(latestHeader, 0);
   }
 
   /** Of the last one. */
-  long latestLastOffset() {
+  public long latestLastOffset() {
     return HeaderFields.lastOffset(latestHeader, 0);
   }
 
   /** Of the last one. */
-  long latestSizeBytes() {
+  public long latestSizeBytes() {
     return HeaderFields.sizeBytes(latestHeader, 0);
   }
 
   /** Milliseconds. */
-  long largestTimestamp() {
+  public long largestTimestamp() {
     return largestTimestamp;
   }
 }

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -15,9 +15,9 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 
 /** Takes the findings about one replica: of each kind the first ones, the rest counted. */
-final class ReplicaFindings {
+public final class ReplicaFindings {
   /** More of one kind in one partition help nobody. */
-  static final int LISTED_OF_A_KIND = 100;
+  public static final int LISTED_OF_A_KIND = 100;
 
   private final CheckContext context;
   private final Function<Finding, Optional<Finding>> doubts;
@@ -29,24 +29,24 @@ final class ReplicaFindings {
   /**
    * @param doubts see {@link org.logdiff.analysis.assess.CopyDoubts}
    */
-  ReplicaFindings(CheckContext context, Function<Finding, Optional<Finding>> doubts) {
+  public ReplicaFindings(CheckContext context, Function<Finding, Optional<Finding>> doubts) {
     this.context = context;
     this.doubts = doubts;
   }
 
-  CheckContext context() {
+  public CheckContext context() {
     return context;
   }
 
-  FindingDraft draft(FindingKind kind, String summary) {
+  public FindingDraft draft(FindingKind kind, String summary) {
     return new FindingDraft(context, kind, summary);
   }
 
-  void add(FindingDraft draft) {
+  public void add(FindingDraft draft) {
     add(draft.toFinding());
   }
 
-  void add(Finding finding) {
+  public void add(Finding finding) {
     doubts.apply(finding).ifPresent(this::count);
   }
 
@@ -58,34 +58,34 @@ final class ReplicaFindings {
     }
   }
 
-  boolean removeIf(Predicate<Finding> isExplained) {
+  public boolean removeIf(Predicate<Finding> isExplained) {
     return listed.removeIf(isExplained);
   }
 
-  void replaceAll(UnaryOperator<Finding> change) {
+  public void replaceAll(UnaryOperator<Finding> change) {
     listed.replaceAll(change);
   }
 
   /** Those listed, in the order in which they were found. */
-  List<Finding> listed() {
+  public List<Finding> listed() {
     return List.copyOf(listed);
   }
 
-  void noteUnreadIndexTail() {
+  public void noteUnreadIndexTail() {
     note(
         new NotExamined(context.name(), "preallocated index space", "Kafka does not read it", false)
             .withCause(NotExamined.Cause.PREALLOCATED_SPACE));
   }
 
-  void note(NotExamined note) {
+  public void note(NotExamined note) {
     notes.add(note);
   }
 
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     return List.copyOf(notes);
   }
 
-  long notListed() {
+  public long notListed() {
     return notListed;
   }
 }

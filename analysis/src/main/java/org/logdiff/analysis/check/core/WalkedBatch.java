@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.nio.file.Path;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -12,7 +12,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * @param kind what it is for the producer's state; DATA, too, if it is not transactional
  * @param coordinatorEpoch of a full end marker, else -1
  */
-record WalkedBatch(
+public record WalkedBatch(
     int segment,
     Path file,
     long position,
@@ -20,19 +20,19 @@ record WalkedBatch(
     ProducerEvent.Kind kind,
     int coordinatorEpoch) {
 
-  long baseOffset() {
+  public long baseOffset() {
     return header.baseOffset();
   }
 
-  long lastOffset() {
+  public long lastOffset() {
     return header.lastOffset();
   }
 
-  boolean isTransactionalData() {
+  public boolean isTransactionalData() {
     return kind == ProducerEvent.Kind.DATA && header.isTransactional() && header.hasProducerId();
   }
 
-  boolean isEnd() {
+  public boolean isEnd() {
     return kind.isEnd() && header.hasProducerId();
   }
 }

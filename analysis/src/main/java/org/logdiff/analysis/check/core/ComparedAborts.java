@@ -1,10 +1,10 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.check.TransactionIndexCheck.Abort;
+import org.logdiff.analysis.check.core.TransactionIndexCheck.Abort;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.transaction.EventTable;
 import org.logdiff.analysis.transaction.ProducerEvent;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,34 +15,34 @@ import org.logdiff.analysis.replica.Replica;
  * @param replica null for a log dir
  * @param damagedFiles indexes, snapshots and checkpoints that contradict themselves
  */
-record CheckContext(
+public record CheckContext(
     String name,
     Optional<Integer> nodeId,
     String partition,
     String topicId,
     Replica replica,
     Set<Path> damagedFiles) {
-  CheckContext {
+  public CheckContext {
     damagedFiles = Set.copyOf(damagedFiles);
   }
 
-  static CheckContext of(
+  public static CheckContext of(
       Replica replica, String partition, String topicId, Set<Path> damagedFiles) {
     return new CheckContext(
         replica.name(), replica.nodeId(), partition, topicId, replica, damagedFiles);
   }
 
-  static CheckContext ofLogDir(String name, Optional<Integer> nodeId) {
+  public static CheckContext ofLogDir(String name, Optional<Integer> nodeId) {
     return new CheckContext(name, nodeId, "log dir", null, null, Set.of());
   }
 
   /** Whether a segment is the one that is appended to; of a part of a replica none need be. */
-  boolean isActive(int segment) {
+  public boolean isActive(int segment) {
     return replica.segments().get(segment).extent().nextBaseOffset() == Long.MAX_VALUE;
   }
 
   /** Whether a small file is damaged by itself; then its content is not held against the log. */
-  boolean isDamaged(Path file) {
+  public boolean isDamaged(Path file) {
     return damagedFiles.contains(file);
   }
 }

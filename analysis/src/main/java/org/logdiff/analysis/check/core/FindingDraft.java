@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check;
+package org.logdiff.analysis.check.core;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 
 /** A finding about one replica by itself, told step by step as a check comes to it. */
-final class FindingDraft {
+public final class FindingDraft {
   private final CheckContext context;
   private final FindingKind kind;
   private final String summary;
@@ -33,20 +33,20 @@ final class FindingDraft {
   private long subject;
   private Detail detail = Detail.NONE;
 
-  FindingDraft(CheckContext context, FindingKind kind, String summary) {
+  public FindingDraft(CheckContext context, FindingKind kind, String summary) {
     this.context = context;
     this.kind = kind;
     this.summary = summary;
   }
 
   /** What tells this fault from others of its kind in the same partition; in doubt the offset. */
-  FindingDraft about(long what) {
+  public FindingDraft about(long what) {
     subject = what;
     return this;
   }
 
   /** The offset that it is about, for certain. */
-  FindingDraft at(long where) {
+  public FindingDraft at(long where) {
     offset = where;
     candidates = List.of(new OffsetRange(where, where));
     subject = where;
@@ -54,24 +54,24 @@ final class FindingDraft {
   }
 
   /** The offsets that it can be about; if it is just one, that is the offset. */
-  FindingDraft among(List<OffsetRange> ranges) {
+  public FindingDraft among(List<OffsetRange> ranges) {
     candidates = ranges;
     boolean isOne = ranges.size() == 1 && ranges.get(0).count() == 1;
     offset = isOne ? (Long) ranges.get(0).first() : null;
     return this;
   }
 
-  FindingDraft of(long producer) {
+  public FindingDraft of(long producer) {
     producerId = producer;
     return this;
   }
 
-  FindingDraft sure(Confidence howSure) {
+  public FindingDraft sure(Confidence howSure) {
     confidence = howSure;
     return this;
   }
 
-  FindingDraft observed(String statement) {
+  public FindingDraft observed(String statement) {
     reasoning.add(new Step(Confidence.OBSERVED, statement, null));
     return this;
   }
@@ -79,45 +79,45 @@ final class FindingDraft {
   /**
    * @param rule row or law of docs/internals/semantics.md
    */
-  FindingDraft derived(String statement, String rule) {
+  public FindingDraft derived(String statement, String rule) {
     reasoning.add(new Step(Confidence.DERIVED, statement, rule));
     return this;
   }
 
-  FindingDraft inferred(String statement, String rule) {
+  public FindingDraft inferred(String statement, String rule) {
     reasoning.add(new Step(Confidence.INFERRED, statement, rule));
     return this;
   }
 
-  FindingDraft assuming(String assumption) {
+  public FindingDraft assuming(String assumption) {
     assumptions.add(assumption);
     return this;
   }
 
   /** What consumers see under both isolation levels. */
-  FindingDraft effect(String statement) {
+  public FindingDraft effect(String statement) {
     effects.add(new Effect(context.name(), null, statement, null));
     return this;
   }
 
   /** What consumers that read committed data only see. */
-  FindingDraft effectOnCommitted(String statement) {
+  public FindingDraft effectOnCommitted(String statement) {
     effects.add(new Effect(context.name(), "read_committed", statement, null));
     return this;
   }
 
   /** The same, also as data for the first screen. */
-  FindingDraft effectOnCommitted(String statement, Effect.Seen seen) {
+  public FindingDraft effectOnCommitted(String statement, Effect.Seen seen) {
     effects.add(new Effect(context.name(), "read_committed", statement, seen));
     return this;
   }
 
-  FindingDraft detail(Detail known) {
+  public FindingDraft detail(Detail known) {
     detail = known;
     return this;
   }
 
-  FindingDraft exhibit(WalkedBatch batch, String shows) {
+  public FindingDraft exhibit(WalkedBatch batch, String shows) {
     return exhibit(
         batch.file(), batch.position(), batch.header().sizeBytes(), batch.baseOffset(), shows);
   }
@@ -125,23 +125,23 @@ final class FindingDraft {
   /**
    * @param at log offset; null for a file without one
    */
-  FindingDraft exhibit(Path file, long position, long length, Long at, String shows) {
+  public FindingDraft exhibit(Path file, long position, long length, Long at, String shows) {
     exhibits.add(new Exhibit(context.name(), file, position, length, at, shows));
     return this;
   }
 
   /** A place in another replica's files. */
-  FindingDraft exhibit(Exhibit elsewhere) {
+  public FindingDraft exhibit(Exhibit elsewhere) {
     exhibits.add(elsewhere);
     return this;
   }
 
-  FindingDraft reading(FindingKind other, String... conditions) {
+  public FindingDraft reading(FindingKind other, String... conditions) {
     readings.add(new Reading(other, List.of(conditions)));
     return this;
   }
 
-  Finding toFinding() {
+  public Finding toFinding() {
     return new FindingBuilder(
             kind,
             Fingerprint.of(
