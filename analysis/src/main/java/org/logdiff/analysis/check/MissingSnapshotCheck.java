@@ -5,6 +5,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.core.ReplicaCheck;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedLog;
+import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.Confidence;
@@ -52,7 +53,9 @@ record MissingSnapshotCheck(ReplicaFindings findings, PartitionDirectory directo
         findings
             .draft(
                 FindingKind.SNAPSHOT_MISMATCH,
-                "the producer snapshots are missing, so at its next start the broker forgets the transaction that is open since offset "
+                "the producer snapshots are missing, so "
+                    + AtStart.FORGETS_OPEN_TRANSACTION.words()
+                    + " that is open since offset "
                     + open.openFirstOffset())
             .at(open.openFirstOffset())
             .of(open.producerId())

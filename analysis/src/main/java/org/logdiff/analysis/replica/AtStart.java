@@ -14,6 +14,7 @@ public enum AtStart {
   DROPS_LOG("at startup the broker deletes the whole log"),
   DROPS_DAMAGED_SNAPSHOT("at startup the broker deletes it and replays from the previous one"),
   DROPS_SNAPSHOT_BEYOND_END("the broker drops it when it starts"),
+  FORGETS_OPEN_TRANSACTION("at its next start the broker forgets the transaction"),
   OVERLOOKS_INDEX_ENTRY("after a clean shutdown the broker does not notice when it starts"),
   BUILDS_OFFSET_INDEX("the broker rebuilds it when it starts"),
   MAKES_EMPTY_TIME_INDEX("at startup the broker creates an empty one"),

@@ -449,9 +449,20 @@ class InvariantTest {
     for (Path file : Mishap.files(directory)) {
       String name = file.getFileName().toString();
       if (name.startsWith("0")
-          && (name.substring(0, 20).compareTo(base) > 0 || name.matches(base + "\\..*index"))) {
+          && (name.substring(0, 20).compareTo(base) > 0
+              || name.matches(base + "\\.(time)?index"))) {
         Files.delete(file);
       }
+    }
+    Path aborted = directory.resolve(base + ".txnindex");
+    if (Files.exists(aborted)) {
+      // An entry has 34 bytes, and the offset of its marker begins at the 18th.
+      ByteBuffer index = ByteBuffer.wrap(Files.readAllBytes(aborted));
+      int kept = 0;
+      while (kept < index.limit() && index.getLong(kept + 18) < end) {
+        kept += 34;
+      }
+      Files.write(aborted, Arrays.copyOf(index.array(), kept));
     }
     edit(
         directory.resolve(EPOCHS),

@@ -223,6 +223,21 @@ public final class OutcomeEvidence {
   }
 
   /**
+   * The later values on which the replicas differ if a part was committed. Only records of the part
+   * that no replica has any more can have superseded them.
+   */
+  public List<Difference> laterDifferencesIfCommitted(TransactionPart part) {
+    AssumedOutcomes committed = assumed.with(part, true);
+    return keysOfParts.touchedBy(part).stream()
+        .flatMap(
+            key ->
+                key.judge(committed).stream()
+                    .map(judgement -> Difference.of(key, judgement, committed)))
+        .filter(each -> each.offset() > part.lastOffset() && each.judgement().tombstoneOffset() < 0)
+        .toList();
+  }
+
+  /**
    * Whether a replica with a part's data wrote a producer snapshot at a stop that shows it open.
    */
   public boolean wasOpenAtAStop(TransactionPart part) {

@@ -374,21 +374,21 @@ public final class PartitionFindings {
   /**
    * What replicas lack for no cleaner's reason: everything, if the metadata says that the topic
    * never was compacted. Without metadata, records without a key, which no broker takes into a
-   * compacted topic, leave the question open.
+   * compacted topic, leave the question open, and so does a gap between two segments.
    */
-  private OffsetRanges[] lackingWithoutCleaner() {
+  private OffsetRanges[] lackingWithoutCleaner() throws IOException {
     boolean isCleaned = survey.cleanedMask != 0 || !hasNoCleanerCheckpoint();
     if (!isCleaned && context.cluster().policy() == ClusterWord.Policy.NEVER_COMPACTED) {
       return survey.lacking;
     }
     if (!isCleaned && context.cluster().policy() == ClusterWord.Policy.UNKNOWN) {
       for (int r = 0; r < replicas.size(); r++) {
-        if (!survey.lackingKeyless[r].isEmpty()) {
+        Optional<String> lacked = lackedThoughNoCleanerShows(r);
+        if (lacked.isPresent()) {
           notes.add(
               new NotExamined(
                   context.name(r),
-                  "lacks records without a key at "
-                      + Offsets.text(survey.lackingKeyless[r].toList()),
+                  lacked.get(),
                   "whether the topic was ever compacted is unknown: no __cluster_metadata says, and no"
                       + " cleaner has left a trace; if it was not, they are lost",
                   true));
@@ -398,6 +398,24 @@ public final class PartitionFindings {
     OffsetRanges[] none = new OffsetRanges[replicas.size()];
     Arrays.setAll(none, r -> OffsetRanges.firstOf(1));
     return none;
+  }
+
+  private Optional<String> lackedThoughNoCleanerShows(int replica) throws IOException {
+    if (!survey.lackingKeyless[replica].isEmpty()) {
+      return Optional.of(
+          "lacks records without a key at "
+              + Offsets.text(survey.lackingKeyless[replica].toList()));
+    }
+    OffsetRanges lacking = survey.lacking[replica];
+    List<OffsetRange> gaps =
+        lacking.isEmpty()
+            ? List.of()
+            : replicas.get(replica).gapsBetweenSegments().stream()
+                .filter(gap -> lacking.intersects(gap.first(), gap.last()))
+                .toList();
+    return gaps.isEmpty()
+        ? Optional.empty()
+        : Optional.of("lacks records between two segments, at " + Offsets.text(gaps));
   }
 
   private boolean hasNoCleanerCheckpoint() {

@@ -32,6 +32,7 @@ class AtStartTest {
   private static final String UNCHANGED = "SERVED 0-690, recovers [], []";
 
   @TempDir Path folder;
+  @TempDir Path listed;
 
   @ParameterizedTest
   @EnumSource
@@ -63,6 +64,8 @@ class AtStartTest {
       case DROPS_DAMAGED_SNAPSHOT -> gives(UNCHANGED, new Mutation.FlipBit(SNAPSHOT, 8 * 20));
       case DROPS_SNAPSHOT_BEYOND_END ->
           gives(UNCHANGED, new Mutation.Copy(SNAPSHOT, "00000000000000000900.snapshot"));
+      // No segment is recovered, so nothing restores the producer state.
+      case FORGETS_OPEN_TRANSACTION -> gives(UNCHANGED, withoutSnapshots());
       case OVERLOOKS_INDEX_ENTRY ->
           gives(UNCHANGED, new Mutation.SetText(FIRST + ".index", "\0\0\0\1\0\0\0\1"));
       case BUILDS_OFFSET_INDEX ->
@@ -94,6 +97,16 @@ class AtStartTest {
       }
     }
     assertEquals(Set.of("AtStart.java", "OnlyCopyFindings.java", "PartingFindings.java"), saying);
+  }
+
+  private Mutation[] withoutSnapshots() throws IOException {
+    Path logDir = Samples.named("healthy").copyTo(listed).broker("kafka2");
+    try (Stream<Path> files = Files.list(logDir.resolve("foo-0"))) {
+      return files
+          .filter(file -> file.toString().endsWith(".snapshot"))
+          .map(file -> new Mutation.DropFile("foo-0/" + file.getFileName()))
+          .toArray(Mutation[]::new);
+    }
   }
 
   private void gives(String expected, Mutation... mutations) throws IOException {

@@ -145,6 +145,8 @@ class TransactionSurveyTest {
             action ->
                 action.targets().stream()
                     .flatMap(each -> each.findings().stream())
+                    // A written broker has no producer snapshot, unless a test gives it one.
+                    .filter(each -> each.kind() != FindingKind.SNAPSHOT_MISMATCH)
                     .anyMatch(each -> each.producerId() != null))
         .map(Action::type)
         .filter(type -> type != ClusterAction.START_BROKER)

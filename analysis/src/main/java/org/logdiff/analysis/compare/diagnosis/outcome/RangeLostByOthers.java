@@ -19,7 +19,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * is one fault, however many keys it has cost.
  *
  * <p><b>In the files:</b> the replica also lacks a value from outside the transaction, and one lost
- * range explains all that it lacks ({@link RangeLosses}).
+ * range explains all that it lacks ({@link RangeLosses}). Or a replica has the data, and one lost
+ * range after the data explains several missing values.
  *
  * <p><b>Ruled out</b> if only the transaction's values are missing, as after an ABORT, or if the
  * loss of that range is ruled out.
@@ -70,12 +71,29 @@ record RangeLostByOthers(OutcomeEvidence evidence) implements OutcomeRule.Object
     for (int i = parts.size() - 1; i >= 0; i--) {
       TransactionPart part = parts.get(i);
       if (beginnings.contains(List.of(part.producerId(), part.nextOffset()))
-          || isLost(part, losses)) {
+          || isLost(part, losses)
+          || isFollowedByLostRange(part)) {
         beginnings.add(List.of(part.producerId(), part.firstOffset()));
         lost.add(part);
       }
     }
     return lost;
+  }
+
+  /** The ABORT was chosen because it would explain the values that one lost range explains too. */
+  private boolean isFollowedByLostRange(TransactionPart part) throws IOException {
+    List<Difference> later = evidence.laterDifferencesIfCommitted(part);
+    RangeLosses losses = new RangeLosses(evidence.partition());
+    for (Difference each : later) {
+      losses.addHolder(each);
+      losses.addLosers(each, any -> false);
+    }
+    for (Difference each : later) {
+      if (losses.of(each).filter(loss -> loss.any().keys() > 1).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isLost(TransactionPart part, RangeLosses losses) throws IOException {
