@@ -132,7 +132,11 @@ final class SpaceWords {
       case FINISH_LOG_DIR_MOVE ->
           overdue("Let the move of " + subject.partitions() + " between log dirs finish")
               .say(
-                  "Remove the broker's throttle replica.alter.log.dirs.io.max.bytes.per.second, and check that the target disk has room for the whole replica. Do not cancel or redirect the move: retention can then stay paused until the broker restarts.")
+                  "Do not cancel or redirect the move: retention can then stay paused until the broker restarts. Check that the target disk has room for the whole replica, and lift the broker's throttle.",
+                  alterBroker(
+                      Map.of(
+                          "replica.alter.log.dirs.io.max.bytes.per.second",
+                          Long.toString(Long.MAX_VALUE))))
               .risk(DELETED_FOR_GOOD);
       case ADVANCE_HIGH_WATERMARK ->
           overdue("Get the high watermark of " + subject.partitions() + " to advance")

@@ -88,7 +88,9 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
     for (Mishap mishap : happening) {
       mishap.whileRunning(scene);
     }
-    cluster.start(cluster.peers());
+    if (happening.stream().noneMatch(Mishap::leavesPeerStopped)) {
+      cluster.start(cluster.peers());
+    }
     if (setup.zooKeeper() && !cluster.running().isEmpty()) {
       scene.terminal.describeTopics();
     }

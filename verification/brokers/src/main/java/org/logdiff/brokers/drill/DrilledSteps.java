@@ -44,6 +44,16 @@ public final class DrilledSteps {
           4.4/stopped-with-wrong-replica@1    resume-compaction restore-preferred-leaders
           4.4/marker-lost-on-all-replicas@1   release-consumers
           4.4/offsets-partitions-added@1      commit-offsets-again
+          4.4-jbod/node-misconfigured@1       format-new-disk remove-directory-id correct-log-start
+          4.4-jbod/node-misconfigured@1       write-meta-properties correct-properties restore-node-id
+          4.4/high-watermark-stuck@1          advance-high-watermark
+          4.4/disk-fills-slowly@1             lower-dirty-ratio drop-compaction-lag roll-for-compaction
+          4.4/disk-fills-slowly@1             write-to-roll limit-compaction-lag move-foreign-files
+          4.4/disk-fills-slowly@1             delete-records enable-deletion
+          4.4/running-with-wrong-replica@1    rebuild-by-reassignment check-consumer-groups
+          4.4/running-with-wrong-replica@1    write-for-consumers
+          4.4-jbod/move-throttled@1           finish-log-dir-move
+          4.4/power-failure@1                 elect-complete-replica
           3.9/log-end-compacted-away@1        append-record
           3.9-zk/migration-skipped@1          migrate-first
           """);
@@ -51,13 +61,11 @@ public final class DrilledSteps {
   private static final Map<String, List<String>> TRIALS =
       rows(
           """
-          short-repair    rebuild-by-reassignment
           skipped-markers hold-producer
           wrong-outcomes  abort-transaction commit-transaction stop-producer
           applications    restart-connect-workers restore-streams-stores
           usage-remedies  divide-retention-bytes roll-for-retention enlarge-offset-map
-          usage-remedies  move-stray-directories move-foreign-files delete-records enable-deletion
-          usage-remedies  lower-dirty-ratio drop-compaction-lag roll-for-compaction
+          usage-remedies  move-stray-directories
           oversized-batch raise-max-message-bytes
           """);
 
@@ -69,21 +77,18 @@ public final class DrilledSteps {
   public static final List<String> NOT_YET_DRILLED =
       List.of(
           """
-          write-keys write-for-consumers write-tombstones choose-values resend-keys
-          restore-stuck-consumers elect-complete-replica copy-log-tails finish-purge
-          start-in-order start-leaders-first restore-quorum replace-metadata-log
-          replace-metadata-snapshot move-bootstrap-checkpoint write-cluster-id use-last-release
-          enable-cleaner resume-uploads resume-metadata-snapshots correct-wrong-outcomes
-          ask-coordinator wait-for-transaction keep-committed-transaction raise-retention
-          turn-retention-off widen-isr catch-up move-deleted-segments check-consumer-groups
-          advance-high-watermark finish-log-dir-move limit-local-bytes restore-permissions
-          replace-voter move-clean-shutdown-file move-directory-of-other-topic
-          check-stray-directories find-missing-segments restore-segment-from-backup choose-replica
-          check-rewritten-keys ask-about-lost-records correct-producer-clock find-outcome
-          restore-isr check-coordinator decide-before-coordinator commit-before-coordinator
-          commit-later-transaction keep-shared-producer finish-two-phase-commit check-later-marker
-          format-new-disk remove-directory-id correct-log-start write-meta-properties
-          correct-properties restore-node-id write-to-roll limit-compaction-lag
+          write-keys write-tombstones choose-values resend-keys restore-stuck-consumers
+          copy-log-tails finish-purge start-in-order start-leaders-first restore-quorum
+          replace-metadata-log replace-metadata-snapshot move-bootstrap-checkpoint
+          write-cluster-id use-last-release enable-cleaner resume-uploads
+          resume-metadata-snapshots correct-wrong-outcomes ask-coordinator wait-for-transaction
+          keep-committed-transaction raise-retention turn-retention-off widen-isr catch-up
+          move-deleted-segments limit-local-bytes restore-permissions replace-voter
+          move-clean-shutdown-file move-directory-of-other-topic check-stray-directories
+          find-missing-segments restore-segment-from-backup choose-replica check-rewritten-keys
+          ask-about-lost-records correct-producer-clock find-outcome restore-isr check-coordinator
+          decide-before-coordinator commit-before-coordinator commit-later-transaction
+          keep-shared-producer finish-two-phase-commit check-later-marker
           """
               .strip()
               .split("\\s+", -1));

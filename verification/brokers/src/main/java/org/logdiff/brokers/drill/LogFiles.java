@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,15 @@ final class LogFiles {
       return !list(directory(broker, partition).orElseThrow(), ".swap").isEmpty();
     } catch (IOException e) {
       return true; // the cleaner has just replaced a segment
+    }
+  }
+
+  /** Dates each segment by its last record, as if the broker had written it then. */
+  static void backdate(Server broker, TopicPartition partition) throws IOException {
+    for (Path segment : segments(broker, partition)) {
+      List<Batch> batches = batches(segment);
+      Files.setLastModifiedTime(
+          segment, FileTime.fromMillis(batches.get(batches.size() - 1).maxTimestampMs()));
     }
   }
 

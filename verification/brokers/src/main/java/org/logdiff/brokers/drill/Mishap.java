@@ -11,6 +11,10 @@ interface Mishap {
   /** The first phase. A mishap that needs running brokers starts them. */
   default void whileRunning(Scene scene) throws Exception {}
 
+  default boolean leavesPeerStopped() {
+    return false;
+  }
+
   /** The second phase: broker 1 is stopped, and broker 2 runs if there is one. */
   default void whileStopped(Scene scene) throws Exception {}
 

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.logdiff.brokers.drill.RetentionOverdue.Cause;
 
 /**
  * All mishaps, in the order in which two of them happen in one drill. Those that restart the broker
@@ -33,10 +34,28 @@ enum Mishaps {
   RESTORE_FROM_BACKUP(RestoreFromBackup::new, Need.RUNNING, Need.ALONE),
   DELETED_DURING_BACKUP(() -> new DeletedDuringBackup(false), Need.RUNNING, Need.ALONE),
   RECREATED_DURING_BACKUP(() -> new DeletedDuringBackup(true), Need.RUNNING, Need.ALONE),
-  RETENTION_OVERDUE(RetentionOverdue::new, Need.RUNNING, Need.ALONE, Need.FROM_3_9),
+  RETENTION_OVERDUE(
+      () -> new RetentionOverdue(Cause.NO_CHECKS), Need.RUNNING, Need.ALONE, Need.FROM_3_9),
+  HIGH_WATERMARK_STUCK(
+      () -> new RetentionOverdue(Cause.STUCK_HIGH_WATERMARK),
+      Need.NEWEST_PLAIN,
+      Need.PEER,
+      Need.RUNNING,
+      Need.ALONE),
+  MOVE_THROTTLED(
+      () -> new RetentionOverdue(Cause.THROTTLED_MOVE),
+      Need.FROM_4_0,
+      Need.JBOD,
+      Need.RUNNING,
+      Need.ALONE),
   CLEANER_THROTTLED(CleanerThrottled::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
   CLEANER_FAILED(CleanerFailed::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
+  DISK_FILLS_SLOWLY(DiskFillsSlowly::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
+  RUNNING_WITH_WRONG_REPLICA(
+      RunningWithWrongReplica::new, Need.NEWEST_PLAIN, Need.PEER, Need.RUNNING, Need.ALONE),
+  POWER_FAILURE(PowerFailure::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
   LOG_DIRS_LITTERED(LogDirsLittered::new, Need.FROM_4_0, Need.JBOD, Need.ALONE),
+  NODE_MISCONFIGURED(NodeMisconfigured::new, Need.FROM_4_0, Need.JBOD, Need.ALONE),
   DERIVED_FILES_WRONG(DerivedFilesWrong::new, Need.NEWEST_PLAIN, Need.ALONE),
   UPLOADS_SWITCHED_OFF(UploadsSwitchedOff::new, Need.TIERED, Need.KRAFT, Need.RUNNING, Need.ALONE),
   CORRUPT_TIERED_BATCH(CorruptTieredBatch::new, Need.TIERED),

@@ -6,7 +6,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Waiting;
-import org.logdiff.brokers.drill.DrilledSteps;
 import org.logdiff.brokers.server.Server;
 import org.logdiff.brokers.stage.Stage;
 
@@ -51,7 +50,6 @@ final class PastedPlan {
       }
     } else if (command.startsWith("kafka-log-dirs.sh")) {
       Waiting.until("it prints nothing", Server.WAIT_MS, () -> run(command + " || :", 0).isEmpty());
-      DrilledSteps.carriedOut("rebuild-by-reassignment"); // no other step has this wait
     } else {
       // The keys are saved by a comparison of the replicas that still differ.
       run(command, command.contains("--disputed-keys") ? 1 : 0);
