@@ -39,10 +39,13 @@ import org.logdiff.format.disk.EvidenceView;
 final class RunningCopyCampaign {
   private static final List<FileFault> FAULTS =
       Stream.of(FileFault.values()).filter(FileFault::isOfSegment).toList();
+
+  /** The repairs, and the questions whose answer gives one. */
   private static final Set<String> REPAIRS =
       Set.of(
           "rebuild-by-reassignment",
           "rebuild-on-disk",
+          "decide",
           "decide-keys",
           "choose-values",
           "choose-replica",
@@ -94,7 +97,7 @@ final class RunningCopyCampaign {
                 .map(NotExamined::why)
                 .toList();
         if (!open.isEmpty()
-            && open.stream().noneMatch(each -> each.contains("copied"))
+            && open.stream().noneMatch(each -> each.contains("copied") || each.contains("copy"))
             && report.findings().stream().noneMatch(RunningCopyCampaign::namesCopy)) {
           violations.add(name + open.get(0));
         }

@@ -61,7 +61,8 @@ public final class CopyDoubts {
    */
   public CopyDoubts(List<Replica> replicas, boolean isCompacted, Cluster cluster) {
     this.replicas = replicas;
-    this.isCompacted = isCompacted;
+    this.isCompacted =
+        isCompacted || replicas.stream().anyMatch(each -> each.cleanedTo().isPresent());
     this.cluster = cluster;
     limits = new CopyLimits[replicas.size()];
   }
@@ -130,8 +131,15 @@ public final class CopyDoubts {
     }
     for (int r = 0; own < 0 && r < replicas.size(); r++) {
       String name = replicas.get(r).name();
-      if (limitsOf(r).laterPass() == LaterPass.SHOWN
-          && finding.exhibits().stream().anyMatch(each -> name.equals(each.replica()))) {
+      boolean isShown = limitsOf(r).laterPass() == LaterPass.SHOWN;
+      if (isShown && finding.exhibits().stream().anyMatch(each -> name.equals(each.replica()))) {
+        return r;
+      }
+      // The marker can have been written, and the cleaner have passed, after the log was copied.
+      if (finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
+          && finding.offset() != null
+          && !limitsOf(r).vouchesForCleanerCheckpoint()
+          && replicas.get(r).cleanedTo().orElse(0) > finding.offset()) {
         return r;
       }
     }

@@ -40,11 +40,18 @@ public enum Copying {
       long fileMs = modifiedMs(replica.view(), file);
       if (!replica.copy().wasSeenRunning()
           && fileMs >= 0
+          && !mayBeEmptiedByCleaner(replica)
           && modifiedMs(replica.view(), activeLog(replica)) > fileMs + SAME_TIME_MS) {
         return RULED_OUT;
       }
     }
     return of(replica.copy());
+  }
+
+  /** The last segment of a listing can have rolled, and have been cleaned, before it was read. */
+  private static boolean mayBeEmptiedByCleaner(Replica replica) {
+    return replica.cleanedTo().isPresent()
+        && replica.segments().get(replica.segments().size() - 1).sizeBytes() == 0;
   }
 
   private static Path activeLog(Replica replica) {
