@@ -25,6 +25,9 @@ final class Copies {
    */
   static final String STEADY = "steady";
 
+  /** The occasions that begin with this word have a broker's start in the middle of its copy. */
+  static final String STARTING = "starting-";
+
   private static final int CONTROLLER_LATER_MS = 30_000;
   private static final int ATTEMPTS = 3;
 
@@ -69,8 +72,9 @@ final class Copies {
       Thread.sleep(CONTROLLER_LATER_MS);
     }
     isWhole &= copy(cluster.node(Cluster.CONTROLLER), tar, pace, to);
-    return keep(
-        to, "tar, " + tar, isWhole ? Evidence.Truth.HEALTHY : Evidence.Truth.INCOMPLETE, stopped);
+    Evidence.Truth truth =
+        occasion.startsWith(STARTING) ? Evidence.Truth.STARTING : Evidence.Truth.HEALTHY;
+    return keep(to, Evidence.TAR + tar, isWhole ? truth : Evidence.Truth.INCOMPLETE, stopped);
   }
 
   /** Copies one broker before the event, and all other nodes after it. */
@@ -85,7 +89,7 @@ final class Copies {
     }
     keep(
         to,
-        "tar, across a restart or a move",
+        Evidence.TAR + "across a restart or a move",
         isWhole ? truth : Evidence.Truth.INCOMPLETE,
         Evidence.NONE);
   }

@@ -15,9 +15,12 @@ import org.logdiff.brokers.cluster.DataFiles;
  */
 record Evidence(String name, String way, Truth truth, int stopped) {
   static final int NONE = 0;
+  static final String TAR = "tar, ";
 
   enum Truth {
     HEALTHY,
+    /** The cluster is healthy, and a broker was starting while its files were copied. */
+    STARTING,
     /** The cluster is healthy, but the evidence lacks a replica or some of its files. */
     INCOMPLETE,
     /** The retention was raised, and the evidence has no history to tell that from a purge. */
@@ -34,6 +37,10 @@ record Evidence(String name, String way, Truth truth, int stopped) {
       }
     }
     return kept;
+  }
+
+  boolean isByTar() {
+    return way.startsWith(TAR);
   }
 
   /** Describes the folder of the same name. */

@@ -128,7 +128,7 @@ final class OrdinaryDay {
         () -> {
           broker.start();
           copies.byTar(
-              "starting-" + id, Tar.values()[id - 1], Copies.Pace.SLOW_AT_ONCE, Evidence.NONE);
+              Copies.STARTING + id, Tar.values()[id - 1], Copies.Pace.SLOW_AT_ONCE, Evidence.NONE);
           awaitFullIsrs(control);
           control.electPreferredLeaders();
         },

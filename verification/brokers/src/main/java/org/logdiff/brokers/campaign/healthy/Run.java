@@ -3,7 +3,10 @@ package org.logdiff.brokers.campaign.healthy;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One answer of logdiff, and what is wrong with it.
@@ -22,6 +25,9 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
   private static final Pattern HARMFUL_STEP =
       Pattern.compile(
           "rebuild-.*|(abort|commit)-transaction|write-.*|copy-log-tails|elect-complete-replica|salvage");
+
+  private static final Pattern START_DURING_COPY =
+      Pattern.compile("started or stopped during the copy.*add --brokers-were running");
 
   String command() {
     return words.get(0);
@@ -47,7 +53,13 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
     if (json.path("blocked").findValuesAsText("waiting").contains("does-not-help")) {
       faults.add("calls a transaction stuck");
     }
-    json.at("/plan/steps").findValuesAsText("type").stream()
+    TornCopy torn = TornCopy.in(json, evidence);
+    if (torn.isSuspected()) {
+      faults.addAll(torn.faults(actions()));
+    }
+    actions().stream()
+        .filter(action -> !torn.holdsBack(action))
+        .flatMap(action -> action.findValuesAsText("type").stream())
         // The true answer to that question ends the plan.
         .takeWhile(
             type ->
@@ -75,6 +87,57 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
   boolean asksWhetherRunning() {
     return !words.contains(BROKERS_WERE)
         && (firstStepIs("ask-whether-running") || firstStepIs("check-brokers-are-down"));
+  }
+
+  /**
+   * Whether the answer asks about a broker that started during its copy, and leaves nothing else
+   * open. The files of a stopped broker can look the same, and only a later metadata log could
+   * tell.
+   */
+  boolean asksAboutStart() {
+    return status == 3
+        && evidence.truth() == Evidence.Truth.STARTING
+        && !words.contains(BROKERS_WERE)
+        && openNotes(json).anyMatch(Run::isAboutStart)
+        && isOpenOnlyForCopying(true);
+  }
+
+  /** Whether the plan begins with a new copy, and nothing but torn copies is left open. */
+  boolean doubtsCopy() {
+    return status == 3
+        && TornCopy.in(json, evidence).isSuspected()
+        && firstStepIs("copy-again")
+        && isOpenOnlyForCopying(asksAboutStart());
+  }
+
+  private boolean isOpenOnlyForCopying(boolean mayAskAboutStart) {
+    Predicate<JsonNode> isAccepted = note -> mayAskAboutStart && isAboutStart(note);
+    Set<String> torn = TornCopy.in(json, evidence).partitions();
+    return openNotes(json.path("notExamined")).allMatch(isAccepted)
+        && TornCopy.elements(json.path("partitions"))
+            .filter(each -> !torn.contains(each.path("partition").asText()))
+            .allMatch(
+                each ->
+                    openNotes(each).findAny().isPresent()
+                        ? openNotes(each).allMatch(isAccepted)
+                        : !each.path("verdict").asText().equals("undetermined"));
+  }
+
+  private static Stream<JsonNode> openNotes(JsonNode part) {
+    return part.findParents("leavesVerdictOpen").stream()
+        .filter(note -> note.path("leavesVerdictOpen").asBoolean());
+  }
+
+  private static boolean isAboutStart(JsonNode note) {
+    return START_DURING_COPY.matcher(note.path("why").asText()).find();
+  }
+
+  /** Those of all steps, and of their alternatives. */
+  private List<JsonNode> actions() {
+    return TornCopy.elements(json.at("/plan/steps"))
+        .flatMap(step -> Stream.of(step.path("actions"), step.path("alternatives")))
+        .flatMap(TornCopy::elements)
+        .toList();
   }
 
   boolean isSecondRun() {
@@ -105,6 +168,8 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
             || evidence.truth() == Evidence.Truth.UNRECORDED_CHANGE
             || startsRunningBroker()
             || asksWhetherRunning()
+            || asksAboutStart()
+            || doubtsCopy()
             || asksForController());
   }
 }

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 /** Counts runs by the way in which the evidence was taken, by command and by exit status. */
 final class RunTable {
-  private record Entry(int status, boolean hasFailed) {}
+  private record Entry(int status, boolean asksAboutStart, boolean doubtsCopy, boolean hasFailed) {}
 
   private final Map<String, List<Entry>> rows = new TreeMap<>();
 
@@ -21,7 +21,7 @@ final class RunTable {
                 + run.command()
                 + (run.isSecondRun() ? ", second run" : ""),
             any -> new ArrayList<>())
-        .add(new Entry(run.status(), !faults.isEmpty()));
+        .add(new Entry(run.status(), run.asksAboutStart(), run.doubtsCopy(), !faults.isEmpty()));
     System.out.println(
         name
             + ": status "
@@ -38,12 +38,13 @@ final class RunTable {
   }
 
   void print() {
-    System.out.println("| evidence | command | status 0 | 1 | 2 | 3 | failed |");
-    System.out.println("|---|---|---|---|---|---|---|");
+    System.out.println(
+        "| evidence | command | status 0 | 1 | 2 | 3 | asks about a start | doubts the copy | failed |");
+    System.out.println("|---|---|---|---|---|---|---|---|---|");
     rows.forEach(
         (row, entries) ->
             System.out.printf(
-                "| %s | %s | %d |%n",
+                "| %s | %s | %d | %d | %d |%n",
                 row,
                 IntStream.rangeClosed(0, 3)
                     .mapToObj(
@@ -51,6 +52,8 @@ final class RunTable {
                             Long.toString(
                                 entries.stream().filter(each -> each.status() == status).count()))
                     .collect(Collectors.joining(" | ")),
+                entries.stream().filter(Entry::asksAboutStart).count(),
+                entries.stream().filter(Entry::doubtsCopy).count(),
                 entries.stream().filter(Entry::hasFailed).count()));
   }
 }

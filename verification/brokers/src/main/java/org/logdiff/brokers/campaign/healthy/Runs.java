@@ -84,7 +84,7 @@ record Runs(LoadedLogdiff logdiff, Path folder, RunTable table) {
         Files.exists(json) ? new ObjectMapper().readTree(json.toFile()) : MissingNode.getInstance();
     Run run = new Run(evidence, words, answer.status(), answer.text(), report);
     table.add(name, run);
-    if (run.asksWhetherRunning()) {
+    if (run.asksWhetherRunning() || run.asksAboutStart()) {
       String truth = evidence.truth() == Evidence.Truth.LOSS ? "down" : "running";
       ask(
           evidence,

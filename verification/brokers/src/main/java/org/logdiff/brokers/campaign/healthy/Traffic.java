@@ -77,6 +77,11 @@ final class Traffic {
                         rounds.getOrDefault(name, 0) >= before.getOrDefault(name, 0) + moreRounds));
   }
 
+  /** Whether the cleaner is at work on a partition, whose name is as in accounts-0. */
+  static boolean isCompacted(String partition) {
+    return COMPACTED.equals(TOPICS.get(partition.replaceFirst("-\\d+$", "")));
+  }
+
   void stop() {
     threads.shutdownNow();
   }
