@@ -107,10 +107,10 @@ class RescueSavesTest {
   }
 
   @Test
-  void theDirectoriesOfADeletedTopicAreMovedOnlyOnStoppedBrokers() {
+  void theDirectoriesOfADeletedTopicAreCopiedAndNeverMoved() {
     List<Advice.Instruction> instructions = saveOfDeletedTopic(List.of());
     assertEquals(List.of(Nodes.RUNNING), hostsOf(instructions, "'cp -a "));
-    assertEquals(List.of(Nodes.STOPPED), hostsOf(instructions, "'mv "));
+    assertEquals(List.of(), hostsOf(instructions, "'mv "));
   }
 
   @Test

@@ -263,10 +263,14 @@ final class ChangeText {
                 ? "its value is removed from every replica"
                 : "every replica gets " + value(key, decision))
             + ", as on the leader today"
-        : "consumers get %s today, and will get %s"
+        : "consumers get %s today, and will get %s%s"
             .formatted(
                 change.today().map(today -> value(key, today)).orElse("another value"),
-                value(key, decision));
+                value(key, decision),
+                // Only the writer's journal tells a producer's record from the repair's own.
+                change.ruling().ground() == Ground.PUT_BACK
+                    ? ", unless a producer has written the key since"
+                    : "");
   }
 
   private static String value(SavedKey key, Decision decision) {

@@ -15,8 +15,6 @@ import org.logdiff.analysis.plan.Origin;
 
 /** The steps that both ways of getting a deleted topic back have in common. */
 final class DeletedTopicWords {
-  /** The end of a find command that moves what it has found to {@code $old}. */
-  static final String MOVE_FOUND = "-exec sh -c 'mv \"$@\" \"$0\"' \"$old\" {} +";
 
   private DeletedTopicWords() {}
 
@@ -27,14 +25,10 @@ final class DeletedTopicWords {
   static Advice save(String topic, List<List<Integer>> assignment) {
     return new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
         .say(
-            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some.",
+            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. logdiff export and logdiff salvage read them from the new folders too.",
             onDeleted(topic, "-exec sh -c 'cp -a \"$@\" \"$0\"' \"$old\" {} +"))
         .on(Nodes.RUNNING)
         .say(stopInstead(assignment))
-        .say(
-            "Only on a broker that is stopped, move them instead, because its start erases them. logdiff export and logdiff salvage read them from the new folders too.",
-            onDeleted(topic, MOVE_FOUND).changing(true))
-        .on(Nodes.STOPPED)
         .risk(
             "Never move these directories while their broker runs. When the broker cannot find their files, it takes the whole log dir offline, and shuts down if it has no other.");
   }
@@ -63,7 +57,7 @@ final class DeletedTopicWords {
     }
     return "Only if that copy would take too long, stop "
         + brokers
-        + ". A replica that was out of the ISR lacks the latest records. A stop can take other topics offline, and cost the KRaft controllers their majority. Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
+        + ". Copy them there before the next start, which erases them. A replica that was out of the ISR lacks the latest records. A stop can take other topics offline, and cost the KRaft controllers their majority. Kafka 4.3 and 4.4 skip the markers of a partition without a leader (KAFKA-20734).";
   }
 
   /** Few brokers that have a replica of each partition: always the one with most of the rest. */

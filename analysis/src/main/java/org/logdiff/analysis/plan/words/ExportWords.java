@@ -62,7 +62,9 @@ final class ExportWords {
   private static Command moveDeleted(String partition) {
     return Command.changing("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(partition) + " &&")
         .and("old=" + BrokerFiles.newFolder(partition) + " &&")
-        .and("find . -maxdepth 1 -name '*.deleted'", DeletedTopicWords.MOVE_FOUND + ")");
+        .and(
+            "find . -maxdepth 1 -name '*.deleted'",
+            "-exec sh -c 'mv \"$@\" \"$0\"' \"$old\" {} +)");
   }
 
   private static Advice retention(String topic) {
