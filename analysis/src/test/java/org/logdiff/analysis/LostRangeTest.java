@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /** A replica lacks the values of three consecutive keys. Each test has one row of the rule. */
@@ -28,6 +34,60 @@ class LostRangeTest {
 
   private static String loses(int replica) {
     return "kill %1$d | loses %1$d 1 | back %1$d".formatted(replica);
+  }
+
+  /** The saved keys, with a question mark for each key that has an outdated value. */
+  private static String saved(String... steps) {
+    RealLife life = new RealLife(History.history(String.join(" | ", steps)), 3);
+    Assessment partition =
+        life.compare(Knowledge.NO_METADATA).partitions().stream()
+            .filter(each -> !each.findings().isEmpty())
+            .map(each -> Assessment.of(PartitionFacts.of(each)))
+            .findFirst()
+            .orElseThrow();
+    return life.savedKeys(partition).stream()
+        .map(
+            key ->
+                key.key().bytes()
+                    + (key.replicas().stream().anyMatch(DisputedKey.OnReplica::isOutdated)
+                        ? "?"
+                        : ""))
+        .collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void aValueThatTheOtherReplicaMayHaveLostIsNotOutdated() {
+    assertEquals(
+        "i j k",
+        saved(
+            "replicas 2 | brokers 3",
+            VALUES,
+            "kill 1 | f=7 f=8 | wait 5000 | back 1",
+            loses(2),
+            MERGE));
+  }
+
+  @Test
+  void noKeyOfALargeRangeIsOutdated() {
+    List<String> keys = IntStream.range(10, 50).mapToObj(number -> "k" + number).toList();
+
+    assertEquals(
+        String.join(" ", keys),
+        saved(
+            "replicas 2 | brokers 3",
+            VALUES.replace("i=1 j=1 k=1", String.join("=1 ", keys) + "=1"),
+            loses(2),
+            MERGE));
+  }
+
+  @Test
+  void aValueIsOutdatedIfNoLostRangeExplainsItsAbsence() {
+    assertEquals(
+        "i? k?",
+        saved(
+            "replicas 2 | brokers 3",
+            VALUES,
+            "kill 2 | i=- k=- | g=1 | clean | back 2 | kill 1 | back 1"));
   }
 
   @Test

@@ -19,7 +19,7 @@ final class KeyAgreement {
     OutdatedValues outdated = new OutdatedValues(partition);
     for (Disputes.Key key : partition.disputes().keys()) {
       for (int source = 0; source < replicas.size(); source++) {
-        hasOutdatedValue[source] |= outdated.has(key, source);
+        hasOutdatedValue[source] |= outdated.mayHave(key, source);
         Disputes.Last own = key.committed().get(source);
         for (int other = 0; other < replicas.size(); other++) {
           Long end = replicas.get(other).logEndOffset();

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Disputes;
-import org.logdiff.analysis.assess.OutdatedValues;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.inspect.KeyFilter;
@@ -169,7 +168,6 @@ public final class DisputedKeys {
   }
 
   private long passOn(Proposals proposals, Listener listener) throws IOException {
-    OutdatedValues outdated = new OutdatedValues(partition);
     int replicas = partition.replicas().size();
     long count = 0;
     for (Disputes.Key key : partition.disputes().keys()) {
@@ -193,7 +191,7 @@ public final class DisputedKeys {
                               partition.replicas().get(r).broker(),
                               recordIn(row, COLUMNS_PER_REPLICA * r, key.bytes()),
                               recordIn(row, COLUMNS_PER_REPLICA * r + 1, key.bytes()),
-                              outdated.has(key, r)))
+                              proposals.isOutdated(key, row, r)))
                   .toList(),
               proposals.of(key, row)));
       count++;

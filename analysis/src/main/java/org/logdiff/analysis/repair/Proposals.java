@@ -39,6 +39,10 @@ final class Proposals {
   private final boolean mayValuesHaveExpired;
   private final Basis basis;
   private final OutdatedValues outdated;
+
+  /** By replica, the rows of the keys that it may have lost with a range of its log. */
+  private final List<BitSet> inLostRange;
+
   private final Optional<ProposalRuns> runs;
 
   /**
@@ -47,6 +51,10 @@ final class Proposals {
   Proposals(Plan plan, Assessment partition, KeyIndex rows) {
     basis = basisOf(plan, partition);
     outdated = new OutdatedValues(partition);
+    inLostRange =
+        partition.replicas().stream()
+            .map(each -> rowsOf(OutdatedValues.ofLostRange(partition, each), rows))
+            .toList();
     this.partition = partition;
     isWholeDifference = KeyRepair.differsOnlyInKeys(partition);
     mayValuesHaveExpired = partition.mayAbortedRecordsHideExpiredValues();
@@ -95,7 +103,7 @@ final class Proposals {
     }
     return partition.correct().isEmpty() && probablyDeleted.get(row)
         ? Optional.of(-1L)
-        : trustedValue(key);
+        : trustedValue(key, row);
   }
 
   private static List<Long> offsetsOf(Disputes.Key key) {
@@ -141,12 +149,16 @@ final class Proposals {
         : Basis.PER_KEY;
   }
 
+  boolean isOutdated(Disputes.Key key, int row, int replica) {
+    return outdated.has(key, replica, other -> inLostRange.get(other).get(row));
+  }
+
   Optional<Proposal> of(Disputes.Key key, int row) {
     if (!isWholeDifference || basis == Basis.NONE) {
       return Optional.empty();
     }
     boolean isProvenDeleted = deleted.get(row) && partition.correct().isEmpty();
-    return (runs.isPresent() ? runs.get().of(offsetsOf(key)) : trustedValue(key))
+    return (runs.isPresent() ? runs.get().of(offsetsOf(key)) : trustedValue(key, row))
         .map(
             offset ->
                 new Proposal(
@@ -160,7 +172,7 @@ final class Proposals {
    * Empty unless the trusted replicas agree on a current value, as far as their logs cover the
    * key's last record.
    */
-  private Optional<Long> trustedValue(Disputes.Key key) {
+  private Optional<Long> trustedValue(Disputes.Key key, int row) {
     List<Long> offsets =
         trusted.stream()
             .filter(
@@ -168,7 +180,7 @@ final class Proposals {
             .map(r -> key.committed().get(r).valueOffset())
             .distinct()
             .toList();
-    return offsets.size() == 1 && trusted.stream().noneMatch(r -> outdated.has(key, r))
+    return offsets.size() == 1 && trusted.stream().noneMatch(r -> isOutdated(key, row, r))
         ? Optional.of(offsets.get(0))
         : Optional.empty();
   }
