@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.witness.copy.CopyLimits;
 import org.logdiff.analysis.witness.copy.CopyLimits.LaterPass;
+import org.logdiff.analysis.witness.copy.StuckBySnapshots;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -40,6 +41,9 @@ public final class CopyDoubts {
 
   /** By replica. A healthy partition has no finding, so an element is null until one asks. */
   private final CopyLimits[] limits;
+
+  /** By replica; null until a finding asks. */
+  private final Boolean[] isStuck;
 
   /** What is known of the replicas, by their numbers, apart from their files. */
   public interface Cluster {
@@ -65,6 +69,7 @@ public final class CopyDoubts {
         isCompacted || replicas.stream().anyMatch(each -> each.cleanedTo().isPresent());
     this.cluster = cluster;
     limits = new CopyLimits[replicas.size()];
+    isStuck = new Boolean[replicas.size()];
   }
 
   public CopyLimits limitsOf(int replica) throws IOException {
@@ -118,7 +123,12 @@ public final class CopyDoubts {
     Optional<Exhibit> record = finding.exhibits().stream().findFirst();
     long offset = record.map(Exhibit::offset).orElse(-1L);
     boolean isMissed = meaning.isWorsenedByCompaction();
-    boolean hadOutage = own >= 0 && isMissed && cluster.hadOutageAbove(own, offset);
+    boolean hasMissedMarker = own >= 0 && isMissed && isStuck(own);
+    if (hasMissedMarker && finding.kind() == FindingKind.LOST_END_MARKER) {
+      return -1;
+    }
+    boolean hadOutage =
+        hasMissedMarker || (own >= 0 && isMissed && cluster.hadOutageAbove(own, offset));
     boolean isOnReplica = isMissed && finding.offset() != null && isOnAnyReplica(finding.offset());
     if (own >= 0 && isTorn(finding, own, hadOutage, isOnReplica)) {
       return own;
@@ -146,6 +156,13 @@ public final class CopyDoubts {
     return -1;
   }
 
+  private boolean isStuck(int replica) {
+    if (isStuck[replica] == null) {
+      isStuck[replica] = StuckBySnapshots.is(replicas.get(replica), replicas);
+    }
+    return isStuck[replica];
+  }
+
   /**
    * Whether the copy of the finding's own replica would explain it.
    *
@@ -154,6 +171,7 @@ public final class CopyDoubts {
   private boolean isTorn(Finding finding, int own, boolean hadOutage, boolean isOnReplica)
       throws IOException {
     CopyLimits copy = limitsOf(own);
+
     List<OffsetRange> missing =
         isOnReplica
             ? List.of(new OffsetRange(finding.offset(), finding.offset()))
@@ -164,9 +182,14 @@ public final class CopyDoubts {
     if (copy.laterPass() == LaterPass.SHOWN) {
       return isOnReplica || !hadOutage;
     }
+    // One pass cannot remove a tombstone or a marker together with the records that it ends.
+    boolean needsTwoPasses =
+        !isOnReplica
+            && KindMeaning.of(finding).isWorsenedByCompaction()
+            && missing.stream().allMatch(each -> each.last() < copy.replacedBelow());
     return isLack
         && !KindTable.lacksBeginning(finding)
-        && ((copy.laterPass() == LaterPass.POSSIBLE && !hadOutage)
+        && ((copy.laterPass() == LaterPass.POSSIBLE && !hadOutage && !needsTwoPasses)
             || ((isOnReplica || !hadOutage) && missing.stream().anyMatch(copy::maySkip))
             || (cluster.mayBeCopiedFirst(own)
                 && missing.stream()
