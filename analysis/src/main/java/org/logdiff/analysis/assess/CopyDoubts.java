@@ -65,8 +65,7 @@ public final class CopyDoubts {
    */
   public CopyDoubts(List<Replica> replicas, boolean isCompacted, Cluster cluster) {
     this.replicas = replicas;
-    this.isCompacted =
-        isCompacted || replicas.stream().anyMatch(each -> each.cleanedTo().isPresent());
+    this.isCompacted = isCompacted;
     this.cluster = cluster;
     limits = new CopyLimits[replicas.size()];
     isStuck = new Boolean[replicas.size()];
@@ -74,7 +73,7 @@ public final class CopyDoubts {
 
   public CopyLimits limitsOf(int replica) throws IOException {
     if (limits[replica] == null) {
-      limits[replica] = CopyLimits.of(replicas.get(replica), isCompacted);
+      limits[replica] = CopyLimits.of(replicas.get(replica), isCompacted, replicas);
     }
     return limits[replica];
   }

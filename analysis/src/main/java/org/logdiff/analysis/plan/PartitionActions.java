@@ -85,7 +85,7 @@ final class PartitionActions {
       draft.further.addAll(draft.type.preconditions());
       draft.requiring(
           Precondition.FAULT_CONFIRMED,
-          draft.type.effect() == ActionType.Effect.DESTROYS
+          (draft.type.effect() == ActionType.Effect.DESTROYS || draft.type == FileAction.SALVAGE)
               && draft.findings.stream().anyMatch(Finding::mayBeOfIncompleteCopy));
       if (draft.type == ClusterAction.CATCH_UP && assessment.isRunning(draft.replica)) {
         draft.further.remove(Precondition.START_SIMULATED);

@@ -92,7 +92,11 @@ public final class InheritedOpenFindings {
           case PASSED_BY_CLEANER ->
               "the cleaner of "
                   + name
-                  + " has passed it, so it had ended there; an unclean election or a recovery after a crash can have opened it again. See what would release it: "
+                  + " has passed it, so it had ended there; an unclean election or a recovery after a crash can have opened it again. "
+                  + (context.replicas().get(stuck.replica()).copy().mayHaveRun()
+                      ? "If that broker was running, its cleaner may have worked while the files were copied, so compare again. "
+                      : "")
+                  + "See what would release it: "
                   + list;
           case UNTIL_RESTART ->
               "it has ended on another replica, and "

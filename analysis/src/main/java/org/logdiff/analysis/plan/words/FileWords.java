@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
@@ -143,7 +144,13 @@ record FileWords(Subject subject) {
               .stopped(
                   subject.targets(Provision.SALVAGE_FOR_FOLLOWERS).size()
                           == subject.targets().size()
-                      ? "Salvage "
+                      ? (subject.targets().stream()
+                                  .anyMatch(
+                                      each ->
+                                          each.preconditions()
+                                              .contains(Precondition.FAULT_CONFIRMED))
+                              ? "If the fault is confirmed, salvage "
+                              : "Salvage ")
                           + subject.partitions()
                           + " on "
                           + broker

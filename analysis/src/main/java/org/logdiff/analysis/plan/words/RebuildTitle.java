@@ -49,8 +49,7 @@ record RebuildTitle(Subject subject) {
     if (unproven > 0 || anyRequires(all, Precondition.KEYS_DECIDED)) {
       return "After the answer, " + rebuild;
     }
-    if (all.stream()
-        .allMatch(each -> each.preconditions().contains(Precondition.FAULT_CONFIRMED))) {
+    if (anyRequires(all, Precondition.FAULT_CONFIRMED)) {
       return "If the fault is confirmed, " + rebuild;
     }
     // Where only this replica was examined, it may be the best one.

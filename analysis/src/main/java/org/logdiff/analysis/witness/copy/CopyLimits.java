@@ -39,6 +39,8 @@ public record CopyLimits(
   /** What speaks for a pass of the cleaner while the segments were copied. */
   public enum LaterPass {
     NO_SIGN,
+    /** The segments are of one moment, but the checkpoints were read later. */
+    AFTER_SEGMENTS,
     /** The log was being written, and had rolled less than one round of copying before. */
     POSSIBLE,
     /** The cleaner's checkpoint is beyond the copy, or a merged segment lies beside its parts. */
@@ -48,10 +50,24 @@ public record CopyLimits(
   /**
    * @param isCompacted by the settings, as far as they are known
    */
-  public static CopyLimits of(Replica replica, boolean isCompacted) throws IOException {
-    if (!replica.copy().mayHaveRun()
-        || replica.copy().wasSeenRunning()
-        || !(isCompacted || replica.cleanedTo().isPresent())) {
+  public static CopyLimits of(Replica replica, boolean isCompacted, List<Replica> all)
+      throws IOException {
+    if (isCompacted || replica.cleanedTo().isPresent()) {
+      return ofCompacted(replica);
+    }
+    // Nothing shows a cleaner on this replica, but a first pass can have replaced its indexes.
+    return all.stream().anyMatch(other -> other.cleanedTo().isPresent())
+        ? new CopyLimits(
+            ofCompacted(replica).replacedBelow(), List.of(), LaterPass.NO_SIGN, List.of())
+        : NONE;
+  }
+
+  private static CopyLimits ofCompacted(Replica replica) throws IOException {
+    if (replica.copy().reason() == BrokerCopy.Reason.COLLECTED_RUNNING
+        && replica.highWatermark().orElse(0) > replica.logEndOffset()) {
+      return new CopyLimits(0, List.of(), LaterPass.AFTER_SEGMENTS, List.of());
+    }
+    if (!replica.copy().mayHaveRun() || replica.copy().wasSeenRunning()) {
       return NONE;
     }
     boolean isPassed = Copying.mayExplainCleanerOffset(replica);

@@ -70,6 +70,13 @@ public final class Causes {
     return room;
   }
 
+  /** An error that a torn copy would explain is a warning, and is not counted with the errors. */
+  private record Heading(FindingKind kind, Severity severity) {
+    static Heading of(PlacedFinding placed) {
+      return new Heading(placed.finding().kind(), placed.finding().severity());
+    }
+  }
+
   private Causes(Causes ample, Room room) {
     this.room = room;
     findings = ample.findings;
@@ -81,15 +88,16 @@ public final class Causes {
     room = Room.AMPLE;
     this.findings = findings;
     causes.addAll(MissedRecords.byBroker(findings));
-    Map<FindingKind, List<PlacedFinding>> others = new LinkedHashMap<>();
+    Map<Heading, List<PlacedFinding>> others = new LinkedHashMap<>();
     for (PlacedFinding placed : findings) {
       if (!placed.isLoss()) {
-        others.computeIfAbsent(placed.finding().kind(), any -> new ArrayList<>()).add(placed);
+        others.computeIfAbsent(Heading.of(placed), any -> new ArrayList<>()).add(placed);
       }
     }
     Set<String> summaries = new HashSet<>();
     findings.forEach(placed -> summaries.add(placed.finding().summary()));
-    Optional.ofNullable(others.remove(FindingKind.MARKER_LOST_ON_ALL_REPLICAS))
+    FindingKind lostOnAll = FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
+    Optional.ofNullable(others.remove(new Heading(lostOnAll, lostOnAll.severity())))
         .map(MarkersLostOnAll::new)
         .ifPresent(causes::add);
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
@@ -353,16 +361,15 @@ public final class Causes {
   }
 
   private static String counted(List<PlacedFinding> findings) {
-    Map<FindingKind, Integer> counts = new LinkedHashMap<>();
+    Map<Heading, Integer> counts = new LinkedHashMap<>();
     findings.forEach(
         placed ->
-            counts.merge(
-                placed.finding().kind(), FurtherKeys.count(placed.finding()), Integer::sum));
+            counts.merge(Heading.of(placed), FurtherKeys.count(placed.finding()), Integer::sum));
     return counts.entrySet().stream()
         .map(
             count -> {
               String severity = Phrases.name(count.getKey().severity());
-              return count.getKey().id()
+              return count.getKey().kind().id()
                   + " ("
                   + Phrases.count(count.getValue(), severity, severity + "s")
                   + ")";
