@@ -2,10 +2,12 @@ package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +15,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
@@ -47,6 +50,42 @@ class MergedSegmentTest {
     assertEquals(hasPassed, isDoubted(report.findings().get(0)));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMarkerIsNotDoubtedIfTheSnapshotsShowThatItWasMissed(boolean hasSnapshots) {
+    String history =
+        "p1: begin k=1 | kill 3 | p1: abort | x=1 | roll | x=2 | clean 1 2 | rollnext 3 | back 3 | c=1 | roll | d=1";
+    PartitionReport report =
+        ComparedHistory.report(
+            History.history(history).replay(),
+            logDirs -> {
+              Path third = logDirs.get(2);
+              Files.writeString(
+                  third.resolve(OffsetCheckpoint.Kind.CLEANER.fileName()), "0\n1\nfoo 0 9\n");
+              letRun(third);
+              if (!hasSnapshots) {
+                try (Stream<Path> files = Files.list(third.resolve("foo-0"))) {
+                  for (Path file : files.filter(f -> f.toString().endsWith(".snapshot")).toList()) {
+                    Files.delete(file);
+                  }
+                }
+              }
+            });
+    assertEquals(
+        List.of(!hasSnapshots),
+        report.findings().stream()
+            .filter(each -> each.kind().severity() == Severity.ERROR)
+            .map(MergedSegmentTest::isDoubted)
+            .toList());
+  }
+
+  private static void letRun(Path logDir) throws IOException {
+    Files.delete(logDir.resolve(CleanShutdownMarker.FILE_NAME));
+    // A checkpoint that was just written would count as a sign that logdiff reads in place.
+    Files.setLastModifiedTime(
+        logDir.resolve(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()), FileTime.fromMillis(0));
+  }
+
   private static boolean isDoubted(Finding finding) {
     return finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN);
   }
@@ -62,11 +101,7 @@ class MergedSegmentTest {
               third.resolve(OffsetCheckpoint.Kind.CLEANER.fileName()),
               "0\n1\nfoo 0 " + cleanedTo + "\n");
           if (mayHaveRun) {
-            Files.delete(third.resolve(CleanShutdownMarker.FILE_NAME));
-            // A checkpoint that was just written would count as a sign that logdiff reads in place.
-            Files.setLastModifiedTime(
-                third.resolve(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()),
-                FileTime.fromMillis(0));
+            letRun(third);
           }
         });
   }
