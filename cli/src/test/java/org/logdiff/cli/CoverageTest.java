@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -104,6 +106,50 @@ class CoverageTest {
             .path("replicasNotCompared")
             .asInt());
     assertRun(3, "all are required", run(one, three, "-p", "foo-0", "--require-all-replicas"));
+  }
+
+  @Test
+  void aControllerNeedsNoCheckpointFiles() throws IOException {
+    Path controller = copy("kafka1", "controller", "foo-0/.*|.*offset-checkpoint|.kafka_clean.*");
+    Files.writeString(
+        controller.resolve("meta.properties"),
+        Files.readString(controller.resolve("meta.properties"))
+            .replace("node.id=1", "node.id=100"));
+
+    Run run = run(LOST.resolve("kafka1"), controller, "-p", "__cluster_metadata-0");
+
+    assertRun(0, "consistent", run);
+    assertFalse(run.words().contains("offset-checkpoint"), run.out());
+  }
+
+  @Test
+  void aLossOnAnotherPartitionsLeaderLeavesThePresentEffectUnknown() throws IOException {
+    Path one = copy("kafka1", "two", "__.*");
+    Path two = copy("kafka2", "two", "__.*");
+    String segment = "00000000000000000000.log";
+    // In bar-0, the leader lacks the first of two batches, and no offset is free for a tombstone.
+    ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(one.resolve("foo-0").resolve(segment)));
+    int prefixBytes = Long.BYTES + Integer.BYTES;
+    int second = prefixBytes + log.getInt(Long.BYTES);
+    int third = second + prefixBytes + log.getInt(second + Long.BYTES);
+    byte[] whole = Arrays.copyOf(log.putLong(0, 0).putLong(second, 1).array(), third);
+    Files.write(Files.createDirectory(two.resolve("bar-0")).resolve(segment), whole);
+    Files.write(
+        Files.createDirectory(one.resolve("bar-0")).resolve(segment),
+        Arrays.copyOfRange(whole, second, whole.length));
+    String foo = DESCRIPTION.replace("1,2,3", "1,2").replace("1,3", "1,2");
+    Path description =
+        Files.writeString(folder.resolve("topics.txt"), foo + foo.replace("foo", "bar"));
+    Path brokers = LOST.resolve("broker-conf/kafka1.properties");
+
+    assertRun(
+        1,
+        "Not happening now",
+        run(one, two, "--config", description, "--config", brokers, "-p", "foo-0"));
+    assertRun(
+        1,
+        "The present effect is unknown",
+        run(one, two, "--config", description, "--config", brokers));
   }
 
   @Test

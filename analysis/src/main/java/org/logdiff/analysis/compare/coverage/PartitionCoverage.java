@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.message.InternalTopic;
 
 /** Puts together what there was to go by for one partition. */
 public final class PartitionCoverage {
@@ -57,7 +58,7 @@ public final class PartitionCoverage {
       if (!names.isEmpty()) {
         unknown.add(
             new Coverage.UnknownEvidence(
-                kind.id(), kind.words(), MAY_HIDE_FAULT.contains(kind), names));
+                kind.id(), kind.words(), mayHideFault(kind, partition), names));
       }
     }
     return new Coverage(
@@ -69,6 +70,16 @@ public final class PartitionCoverage {
                 .anyMatch(replica -> replica.inventory().has(EvidenceKind.REMOTE_SEGMENTS)),
         unknown,
         statement.cannotAnswer());
+  }
+
+  /**
+   * Kafka keeps the metadata log out of a log dir's checkpoint files, and a controller has none.
+   */
+  private static boolean mayHideFault(EvidenceKind kind, TopicPartition partition) {
+    boolean isCheckpoint =
+        kind == EvidenceKind.CLEANER_CHECKPOINT || kind == EvidenceKind.HIGH_WATERMARK;
+    return MAY_HIDE_FAULT.contains(kind)
+        && !(isCheckpoint && partition.topic().equals(InternalTopic.CLUSTER_METADATA.topic()));
   }
 
   /** A replica with what is known of its broker and its topic, beside its own files. */

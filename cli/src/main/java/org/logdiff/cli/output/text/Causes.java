@@ -137,8 +137,10 @@ public final class Causes {
     if (present.isPresent()) {
       return " " + present.get();
     }
-    return first.consequence().map(" "::concat).orElse("")
-        + (first instanceof MissedRecords missed ? missed.otherBrokers(causes) : "");
+    return first instanceof MissedRecords missed
+        ? missed.consequenceAmong(findings).map(" "::concat).orElse("")
+            + missed.otherBrokers(causes)
+        : first.consequence().map(" "::concat).orElse("");
   }
 
   boolean isInOnePartition() {

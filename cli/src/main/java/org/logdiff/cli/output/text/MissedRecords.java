@@ -26,6 +26,7 @@ import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
@@ -159,7 +160,21 @@ final class MissedRecords implements Cause {
     return sentences.toString();
   }
 
+  /** For a first line that also speaks for other findings, of which one may be served now. */
+  Optional<String> consequenceAmong(List<PlacedFinding> all) {
+    return consequence(
+        broker,
+        all.stream()
+            .anyMatch(
+                each ->
+                    each.finding().kind() == FindingKind.UNEXPLAINED_LOSS && each.isOnLeader()));
+  }
+
   private Optional<String> consequence(String broker) {
+    return consequence(broker, false);
+  }
+
+  private Optional<String> consequence(String broker, boolean mayLeaderLackRecords) {
     String probably = isOnlyProbable ? "probably " : "";
     if (meaning != KindMeaning.MISSED) {
       return Optional.of(
@@ -217,7 +232,7 @@ final class MissedRecords implements Cause {
     }
     if (isLeaderKnown(gravest)) {
       return Optional.of(
-          (hasUnseenLeader(findings)
+          (hasUnseenLeader(findings) || mayLeaderLackRecords
                   ? "The present effect is unknown, but "
                   : "Not happening now, but ")
               + symptom.future()
