@@ -96,6 +96,18 @@ class TransactionIndexTest {
     Printed printed = onAll("compare", "-p", "foo-0");
     assertFalse(printed.text().contains("transaction-index-missing-entry"), printed.text());
     printed.assertIs(printed.status(), "no copy has a .txnindex file");
+    printed.assertIs(printed.status(), "Left out: ");
+  }
+
+  @Test
+  void aCopyWithAbortsAndWithoutIndexesIsNamed() throws IOException {
+    for (Path file : filesBelow(broker)) {
+      if (file.toString().endsWith("index")) {
+        Files.delete(file);
+      }
+    }
+    Printed printed = onAll("compare", "-p", "foo-0");
+    printed.assertIs(0, "Left out: the transaction index");
   }
 
   private void copiedWhileRunning(long indexMs) throws IOException {

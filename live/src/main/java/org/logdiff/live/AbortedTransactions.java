@@ -2,9 +2,11 @@ package org.logdiff.live;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,6 +22,9 @@ import org.logdiff.format.index.TransactionIndex;
 final class AbortedTransactions {
   /** By producer id: first offsets that were reported, and whose marker has not come yet. */
   private final Map<Long, NavigableSet<Long>> reported = new HashMap<>();
+
+  /** Producers that have committed since one of those first offsets. */
+  private final Set<Long> committed = new HashSet<>();
 
   private final Map<Long, Long> firstOffsetByProducer = new HashMap<>();
 
@@ -43,12 +48,16 @@ final class AbortedTransactions {
     Long first = firstOffsetByProducer.remove(producerId);
     boolean isUnreported = first != null && !open.remove(first);
     List<AbortedTxn> entries = new ArrayList<>();
-    if (!isAbort) {
-      return entries;
-    }
-    long lastStableOffset = open.isEmpty() ? offset + 1 : open.firstKey();
     SortedSet<Long> ended =
         reported.getOrDefault(producerId, new TreeSet<>()).headSet(offset, true);
+    if (!isAbort) {
+      if (!ended.isEmpty()) {
+        committed.add(producerId);
+      }
+      return entries;
+    }
+    committed.remove(producerId);
+    long lastStableOffset = open.isEmpty() ? offset + 1 : open.firstKey();
     if (ended.isEmpty() && isUnreported) {
       entries.add(
           new AbortedTxn(TransactionIndex.VERSION, producerId, first, offset, lastStableOffset));
@@ -68,8 +77,17 @@ final class AbortedTransactions {
     return open.floorKey(offset) != null;
   }
 
-  /** Whether every entry that was reported below an offset has met its marker. */
-  boolean isComplete(long endOffset) {
-    return reported.values().stream().allMatch(firsts -> firsts.first() >= endOffset);
+  /**
+   * Whether every reported entry has met its marker, or can have it beyond the copy. A broker also
+   * lists transactions whose ABORT lies above its high watermark ({@code
+   * LocalLog.addAbortedTransactions}, Kafka 4.4.0). Those are still open in the copy.
+   *
+   * @param endOffset of the copy
+   * @param logEndOffset on the broker, after the last fetch
+   */
+  boolean isComplete(long endOffset, long logEndOffset) {
+    return committed.isEmpty()
+        && (endOffset < logEndOffset
+            || reported.values().stream().allMatch(firsts -> firsts.first() >= endOffset));
   }
 }

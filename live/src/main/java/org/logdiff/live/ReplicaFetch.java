@@ -205,6 +205,7 @@ final class ReplicaFetch {
   void finish(Brokers.Partition now, Optional<FetchedReplica.EarlierHighWatermark> earlier)
       throws IOException {
     log.finish();
+    long logEndOffset = brokers.logEndOffset(node, partition);
     FetchedReplica manifest =
         new FetchedReplica(
             FetchManifest.VERSION,
@@ -214,10 +215,10 @@ final class ReplicaFetch {
             startOffset,
             nextOffset,
             Math.min(lastStableOffset, nextOffset),
-            brokers.logEndOffset(node, partition),
+            logEndOffset,
             log.totalBytes(),
             partition.isr().contains(node) && now.isr().contains(node),
-            aborted.isComplete(nextOffset),
+            aborted.isComplete(nextOffset, logEndOffset),
             leaderEpochs(),
             brokers.producers(node, partition).orElse(null),
             // Newer records of an open transaction may have been deleted, or be of a leader that no

@@ -40,6 +40,7 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
@@ -50,6 +51,7 @@ import org.logdiff.analysis.rescue.ExportRequest;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -621,6 +623,83 @@ class ClusterFetchTest {
         isPlanned,
         plan.actions().stream().anyMatch(each -> each.type() == ClusterAction.ABORT_TRANSACTION),
         plan.actions()::toString);
+  }
+
+  /** Serves one partition of a healthy sample, and returns the entries of its index. */
+  private List<AbortedTxn> serveAborts() throws IOException {
+    List<List<Path>> logDirs =
+        Samples.named("healthy-transactions-tv0").brokers().stream().map(List::of).toList();
+    brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
+    brokers.replicas.keySet().retainAll(Set.of(FOO));
+    return List.copyOf(on(2).aborted);
+  }
+
+  private static Set<FindingKind> kinds(ComparisonReport report) {
+    return report.partitions().get(0).findings().stream()
+        .map(each -> each.kind())
+        .collect(Collectors.toSet());
+  }
+
+  /** A follower has the last ABORT and its entry, and does not know yet that it is committed. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFetchThatEndsInsideAnAbortedTransactionKeepsTheOtherEntries(boolean isEntryLost)
+      throws IOException {
+    List<AbortedTxn> entries = serveAborts();
+    AbortedTxn last = entries.get(entries.size() - 1);
+    for (int node = 1; node <= 3; node++) {
+      on(node).highWatermark = last.lastOffset();
+      on(node).firstUnstableOffset = last.firstOffset();
+      on(node).listsToLogEnd = true;
+    }
+    when(
+        1,
+        0,
+        () -> {
+          on(1).highWatermark = on(1).logEndOffset();
+          on(1).firstUnstableOffset = Long.MAX_VALUE;
+        });
+    if (isEntryLost) {
+      on(2).aborted.retainAll(List.of(last));
+    }
+    ComparisonReport report = firstRead(new PartitionSelection(List.of(), List.of("foo")));
+    assertEquals(isEntryLost ? Set.of(2) : Set.of(), blamed(report));
+    assertEquals(isEntryLost, kinds(report).contains(FindingKind.TRANSACTION_INDEX_MISSING_ENTRY));
+    assertEquals(isEntryLost ? Verdict.INCONSISTENT : Verdict.CONSISTENT, report.verdict());
+    assertFalse(
+        report.partitions().get(0).background().coverage().unknown().stream()
+            .anyMatch(each -> each.words().equals("transaction indexes")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anEntryWhoseAbortCannotComeLeavesTheVerdictOpenAndHidesNoOtherFault(boolean isEntryLost)
+      throws IOException {
+    List<AbortedTxn> entries = serveAborts();
+    AbortedTxn first = entries.get(0);
+    if (isEntryLost) {
+      on(2).aborted.retainAll(List.of(entries.get(entries.size() - 1)));
+    }
+    on(2).aborted.add(new AbortedTxn(first.version(), 987_654, 0, first.lastOffset(), 0));
+    ComparisonReport report = firstRead(new PartitionSelection(List.of(), List.of("foo")));
+    assertEquals(isEntryLost ? Set.of(2) : Set.of(), blamed(report));
+    assertEquals(isEntryLost ? Verdict.INCONSISTENT : Verdict.UNDETERMINED, report.verdict());
+    assertTrue(
+        report.partitions().get(0).notExamined().stream()
+            .anyMatch(note -> note.leavesVerdictOpen() && note.why().contains("ABORT marker")));
+  }
+
+  @Test
+  void onlyAnEntryThatNoMarkerHasPassedCanEndBeyondTheCopy() {
+    AbortedTransactions aborted = new AbortedTransactions();
+    aborted.reported(List.of(new Brokers.Aborted(7, 0)));
+    aborted.data(7, 0, true);
+    assertTrue(aborted.isComplete(1, 2));
+    assertFalse(aborted.isComplete(1, 1));
+    aborted.marker(7, 1, false);
+    assertFalse(aborted.isComplete(2, 3));
+    assertEquals(1, aborted.marker(7, 2, true).size());
+    assertTrue(aborted.isComplete(3, 3));
   }
 
   /** The nodes with an error. */

@@ -34,6 +34,11 @@ final class ModelReplica {
   long highWatermark;
   long firstUnstableOffset = Long.MAX_VALUE;
 
+  /**
+   * A broker lists aborted transactions beyond the batches that it sends, up to a segment's end.
+   */
+  boolean listsToLogEnd;
+
   /** As if its broker were running, with all of its log committed. */
   static ModelReplica of(Replica disk, long lastStableOffset) throws IOException {
     ModelReplica replica = new ModelReplica();
@@ -132,7 +137,7 @@ final class ModelReplica {
       bytes.write(batch.getValue(), 0, Math.min(room, batch.getValue().length));
       reached = batch.getKey() + 1;
     }
-    long upperBound = reached;
+    long upperBound = listsToLogEnd ? logEndOffset() : reached;
     return new Brokers.Records(
         ByteBuffer.wrap(bytes.toByteArray()),
         logStartOffset,

@@ -17,7 +17,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  * @param logEndOffset on the broker, when the fetch had ended
  * @param wasInIsr both before and after the fetch
  * @param hasAllAborted whether the {@code .txnindex} files have every entry that the broker
- *     reported
+ *     reported, apart from those whose ABORT can lie beyond the fetched batches
  * @param producers null if the broker does not report them (before Kafka 2.8)
  * @param logBytes of all {@code .log} files, as they were fetched
  * @param earlier null if the leader was not asked

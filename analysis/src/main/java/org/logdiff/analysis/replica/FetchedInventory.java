@@ -8,9 +8,8 @@ final class FetchedInventory {
 
   static Inventory of(FetchedReplica replica, boolean hasAborted) {
     return Inventory.NOTHING_KNOWN
-        .with(
-            EvidenceKind.TRANSACTION_INDEXES,
-            replica.hasAllAborted() ? Availability.of(hasAborted, true) : Availability.UNKNOWN)
+        // An entry without its marker is left out. That casts no doubt on the other entries.
+        .with(EvidenceKind.TRANSACTION_INDEXES, hasAborted, replica.hasAllAborted())
         .with(
             EvidenceKind.LEADER_EPOCHS, !replica.leaderEpochs().isEmpty(), replica.logBytes() == 0)
         .with(EvidenceKind.HIGH_WATERMARK, Availability.PRESENT)

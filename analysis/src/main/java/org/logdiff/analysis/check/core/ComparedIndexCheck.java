@@ -28,10 +28,11 @@ import org.logdiff.format.layout.PartitionDirectory;
 public final class ComparedIndexCheck {
   private static final NotExamined NOT_COPIED =
       new NotExamined(
-          null,
-          "the transaction indexes",
-          "no copy has a .txnindex file, although transactions were aborted. If the brokers lack these files too, consumers get aborted records",
-          false);
+              null,
+              "the transaction indexes",
+              "no copy has a .txnindex file, although transactions were aborted. If the brokers lack these files too, consumers get aborted records",
+              false)
+          .withCause(NotExamined.Cause.LEFT_OUT_INPUT);
 
   private final String partition;
   private final String topicId;
@@ -79,6 +80,7 @@ public final class ComparedIndexCheck {
                         || each.inventory().has(EvidenceKind.TRANSACTION_INDEXES));
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
+      gapIn(r, replica).ifPresent(notes::add);
       if (!replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
           || (!events.hasAborts() && replica.abortedTransactions().isEmpty())) {
         continue;
@@ -105,6 +107,29 @@ public final class ComparedIndexCheck {
       }
     }
     return all;
+  }
+
+  /** What the evidence does not show of an index that matters. The first screen has these notes. */
+  private Optional<NotExamined> gapIn(int number, Replica replica) {
+    boolean isKnown = replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES);
+    if (replica.fetched().filter(fetched -> !fetched.hasAllAborted()).isPresent()) {
+      return Optional.of(
+          new NotExamined(
+              replica.name(),
+              isKnown ? "an entry of the transaction index" : "the transaction index",
+              "the broker lists an aborted transaction whose ABORT marker was not fetched, so it may hide committed records. Fetch again, and if this stays, run logdiff check on its log dir",
+              true));
+    }
+    if (isKnown || aborts == null || aborts.of(number).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NotExamined(
+                replica.name(),
+                "the transaction index",
+                "the copy has ABORT markers, but no .txnindex file. Copy these files too",
+                false)
+            .withCause(NotExamined.Cause.LEFT_OUT_INPUT));
   }
 
   /** Damage or the copying can explain a fault. A healthy replica is spared these reads. */
