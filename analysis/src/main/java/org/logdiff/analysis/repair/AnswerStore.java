@@ -18,7 +18,7 @@ public final class AnswerStore {
   private static final int SERVED_BEFORE = 5;
   private static final int COLUMNS = 6;
 
-  /** The ordinals are stored as bits. Released stores may have the bit after the last one set. */
+  /** The ordinals are stored as bits. */
   enum Mark {
     /** A table says that the key exists, and has chosen no value. */
     EXISTS,
@@ -35,7 +35,11 @@ public final class AnswerStore {
     ONCE_KEPT,
     /** See {@link Standing#UNCHECKED}. An answer with neither mark is doubted. */
     TABLE_IS_UNCHECKED,
-    LIST_IS_UNCHECKED
+    LIST_IS_UNCHECKED,
+    /** Released stores may have this bit set. */
+    UNUSED,
+    /** The last answer is a list that may have the key in another spelling, or may be cut short. */
+    OPEN_IN_LIST
   }
 
   private final int size;

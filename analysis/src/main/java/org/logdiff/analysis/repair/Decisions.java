@@ -49,7 +49,17 @@ public final class Decisions {
         });
   }
 
+  /** Whoever gives a list expects it to check a put-back or a statement, for every key. */
   public Ruling of(SavedKey key) {
+    Ruling ruling = weigh(key);
+    boolean yieldsToList =
+        ruling.ground() == Ground.PUT_BACK || ruling.ground() == Ground.STATEMENT;
+    return yieldsToList && store.has(key, Mark.OPEN_IN_LIST)
+        ? Ruling.undecided(Ground.OPEN_IN_LIST)
+        : ruling;
+  }
+
+  private Ruling weigh(SavedKey key) {
     Optional<Decision> chosen = store.chosen(key);
     if (chosen.isPresent() || store.has(key, Mark.EXISTS)) {
       if (contradictsList(key, chosen.filter(Decision::deletes).isPresent())) {
@@ -234,6 +244,7 @@ public final class Decisions {
     store.set(key, Mark.PUT_BACK, isPutBack);
     store.set(key, Mark.LISTED, false);
     store.set(key, Mark.UNLISTED, false);
+    store.set(key, Mark.OPEN_IN_LIST, false);
   }
 
   /**
@@ -251,6 +262,7 @@ public final class Decisions {
     }
     store.set(key, Mark.LISTED, isListed.orElse(false));
     store.set(key, Mark.UNLISTED, !isListed.orElse(true));
+    store.set(key, Mark.OPEN_IN_LIST, isListed.isEmpty());
     store.set(key, Mark.LIST_IS_CHECKED, standing == Standing.CHECKED);
     store.set(key, Mark.LIST_IS_UNCHECKED, standing == Standing.UNCHECKED);
   }

@@ -26,7 +26,9 @@ public record Ruling(Optional<Decision> decision, Ground ground) {
     OUTDATED,
     LIST_AGAINST_TABLE,
     LIST_AGAINST_COMPARISON,
-    BACKUP_AGAINST_PLAN
+    BACKUP_AGAINST_PLAN,
+    /** A list that could overrule a put-back or a statement cannot decide the key. */
+    OPEN_IN_LIST
   }
 
   static Ruling of(Decision decision, Ground ground) {

@@ -19,10 +19,18 @@ final class ColumnReading implements ListReading {
   private final BitSet roughlyListed = new BitSet();
   private boolean hasConvertedEntries;
 
+  /** Whether some key has an escape as its own text, so that an entry could mean two keys. */
+  private boolean areEscapesAmbiguous;
+
   ColumnReading(ListColumn column, List<KnownKey> undisputed) {
     this.column = column;
     spelling = column.spelling();
-    shapes = undisputed.stream().map(spelling::shapeOf).collect(Collectors.toSet());
+    shapes =
+        undisputed.stream()
+            .filter(key -> spelling.of(key).isPresent())
+            .map(spelling::shapeOf)
+            .collect(Collectors.toSet());
+    areEscapesAmbiguous = undisputed.stream().anyMatch(this::imitatesEscape);
     roughKeys = new RoughKeys(undisputed.stream().map(spelling::of).flatMap(Optional::stream));
   }
 
@@ -34,6 +42,15 @@ final class ColumnReading implements ListReading {
   @Override
   public void expect(KnownKey disputed) {
     entryFor(disputed).map(this::roughly).ifPresent(rough::add);
+    areEscapesAmbiguous |= imitatesEscape(disputed);
+  }
+
+  private boolean imitatesEscape(KnownKey key) {
+    return hasEscape(key) && !key.isShownEscaped();
+  }
+
+  private boolean hasEscape(KnownKey key) {
+    return spelling == Spelling.ESCAPED && spelling.of(key).orElseThrow().contains("\\x");
   }
 
   @Override
@@ -64,7 +81,8 @@ final class ColumnReading implements ListReading {
 
   @Override
   public boolean isTestedFor(KnownKey disputed) {
-    return shapes.contains(spelling.shapeOf(disputed));
+    return shapes.contains(spelling.shapeOf(disputed))
+        && !(areEscapesAmbiguous && hasEscape(disputed));
   }
 
   @Override

@@ -35,6 +35,12 @@ public record KnownKey(Bytes bytes, Optional<String> readable, Optional<String> 
     return readable.flatMap(Spelling::payload).map(KeyFields::of).orElse(KeyFields.NONE);
   }
 
+  /** Whether the table has no better spelling for the key than {@code \xNN}. */
+  boolean isShownEscaped() {
+    return ReadableKeys.text(bytes).isEmpty()
+        && readable.map(bytes.toString()::equals).orElse(true);
+  }
+
   String shown() {
     return readable
         .map(ConnectJson::withoutSchema)

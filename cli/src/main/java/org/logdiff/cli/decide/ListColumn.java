@@ -79,6 +79,10 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
 
   private static List<Match> match(ListLayout layout, Spelling spelling, List<KnownKey> undisputed)
       throws IOException {
+    if (spelling == Spelling.ESCAPED
+        && undisputed.stream().allMatch(key -> key.readable().isPresent())) {
+      return List.of(); // no key could tell it from READABLE
+    }
     Digests spelled = new Digests();
     List<KnownKey> wanted =
         undisputed.stream()

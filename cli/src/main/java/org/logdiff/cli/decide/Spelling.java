@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
+import org.logdiff.cli.writer.Escaped;
 
 /** How a list may spell the keys of a topic. */
 enum Spelling {
@@ -26,7 +27,9 @@ enum Spelling {
   NUMBER,
   /** Also with the prefix of a database, or with the hyphens of a UUID. */
   HEX,
-  BASE64;
+  BASE64,
+  /** As in the table: like {@link #READABLE}, and {@link Escaped} where that has no spelling. */
+  ESCAPED;
 
   private static final ObjectMapper MAPPER =
       new ObjectMapper()
@@ -40,6 +43,7 @@ enum Spelling {
   Optional<String> of(KnownKey key) {
     return switch (this) {
       case READABLE -> key.readable();
+      case ESCAPED -> key.readable().or(() -> Optional.of(Escaped.of(key.bytes().toArray())));
       case JSON -> key.readable().flatMap(Spelling::canonical);
       case ONLY_FIELD -> key.readable().flatMap(Spelling::payload).flatMap(Spelling::onlyField);
       case NUMBER -> ReadableKeys.number(key.bytes());
@@ -98,6 +102,8 @@ enum Spelling {
   String shapeOf(KnownKey key) {
     if (isOfBytes()) {
       return "";
+    } else if (this == ESCAPED && key.isShownEscaped()) {
+      return "escaped";
     }
     String readable = key.readable().orElse("");
     return payload(readable)

@@ -163,7 +163,7 @@ final class BlankTable {
 
   private List<String> cells(SavedKey key) {
     boolean isContradicted =
-        EnumSet.range(Ruling.Ground.OUTDATED, Ruling.Ground.BACKUP_AGAINST_PLAN)
+        EnumSet.range(Ruling.Ground.OUTDATED, Ruling.Ground.OPEN_IN_LIST)
             .contains(decisions.of(key).ground());
     List<String> cells =
         new ArrayList<>(

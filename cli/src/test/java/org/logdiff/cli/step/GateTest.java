@@ -479,6 +479,56 @@ class GateTest {
     assertEquals(Map.of("two", "delete"), topic.decided());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aKeyThatAListCannotDecideIsNotPutBack(boolean isInSameRun) throws IOException {
+    topic.save(LIVE, List.of("one", "\0b\3"));
+    topic.prove(1);
+    topic.step(0, "decide");
+    String list = "--answer=" + Files.writeString(folder.resolve("foo.txt"), LIST.formatted("one"));
+
+    String said;
+    if (isInSameRun) {
+      said = topic.step(0, "decide", "--put-back-all", "--undo", list);
+    } else {
+      topic.step(0, "decide", "--put-back-all", "--undo");
+      said = topic.step(0, "decide", list);
+    }
+
+    assertEquals(Map.of("one", VALUE), topic.decided());
+    assertSays(said, "the list cannot show whether", "1 key is undecided");
+    topic.step(0, "decide", "--put-back-all", "--undo");
+    assertEquals(Map.of("one", VALUE), topic.decided());
+    topic.add(row("\0b\3", "keep"));
+    assertEquals(Map.of("one", VALUE, "\\x00b\\x03", VALUE), topic.decided());
+  }
+
+  @Test
+  void aStatementDeletesNoKeyThatAListCannotDecide() throws IOException {
+    save();
+    topic.editSaved("\"proven\":false", "\"proven\":true,\"stated\":true");
+    topic.answer(0, LIST.formatted("ONE"));
+    assertEquals(Map.of("two", "delete"), topic.decided());
+  }
+
+  @Test
+  void aListMaySpellBinaryKeysAsTheTableDoes() throws IOException {
+    topic.save(List.of("a", "\0a\1"), List.of("one", "\0b\1", "\0b\2", "\0b\13", "\0\0\0\7"));
+    topic.answer(0, "a\n\\x00a\\x01\n\\x00b\\x01\n\\x00b\\x0b\n\\x00\\x00\\x00\\x07\nEND\n");
+    assertEquals(
+        Map.of("one", "delete", "\\x00b\\x01", VALUE, "\\x00b\\x02", "delete"), topic.decided());
+
+    assertSays(topic.answer(0, "a\nEND\n"), "cannot decide 4 keys");
+    assertEquals(Map.of("one", "delete"), topic.decided());
+  }
+
+  @Test
+  void anEscapeDecidesNothingIfATextKeyHasOneToo() throws IOException {
+    topic.save(List.of("a", "\0a\1"), List.of("one", "\0b\1", "\\x00b\\x01"));
+    topic.answer(0, "a\n\\x00a\\x01\n\\x00b\\x01\nEND\n");
+    assertEquals(Map.of("one", "delete"), topic.decided());
+  }
+
   @Test
   void anOutdatedValueIsWrittenOnlyIfItIsChosen() throws IOException {
     save();

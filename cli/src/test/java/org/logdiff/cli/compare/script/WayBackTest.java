@@ -117,6 +117,19 @@ class WayBackTest {
   }
 
   @Test
+  void aDeletedKeyThatTheListCannotDecideStaysDeleted() throws Exception {
+    Run run = repair("script", "no\n");
+    String key = incident.disputed.get(1);
+    incident.deleteAndCompact(key);
+    Path list = Files.writeString(incident.tools.file("list"), "0" + key + "\n" + list());
+
+    Run undone = incident.undo(run, ALL + " --decisions foo=" + list, "approve\n");
+
+    assertTrue(undone.said().contains("1 key is undecided"), undone.said());
+    assertTrue(incident.isRight(), undone.said());
+  }
+
+  @Test
   void aKeyThatConsumersDidNotGetBeforeIsDeletedOnlyWithAnApproval() throws Exception {
     incident.compare();
     Set<String> before = incident.servedBy(1);
