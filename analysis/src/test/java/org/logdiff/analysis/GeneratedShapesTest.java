@@ -64,7 +64,10 @@ class GeneratedShapesTest {
     List<Finding> findings =
         whole.partitions().stream().flatMap(p -> p.findings().stream()).toList();
     assertEquals(isLost ? partitions : 0, findings.size());
-    assertTrue(findings.stream().allMatch(f -> f.kind() == FindingKind.LOST_TOMBSTONE));
+    // Of two replicas, the one without a whole batch may have lost it with a segment instead.
+    FindingKind kind =
+        shape.equals("single") ? FindingKind.DISPUTED_VALUE : FindingKind.LOST_TOMBSTONE;
+    assertTrue(findings.stream().allMatch(f -> f.kind() == kind));
     String expected = ReportText.of(whole);
     List<Path> reversed = List.of(brokers.get(1), brokers.get(0));
     assertEquals(expected, ReportText.of(compare(brokers, 2, AMPLE_BYTES, 8 << 10)));

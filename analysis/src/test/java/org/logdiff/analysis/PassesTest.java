@@ -40,7 +40,7 @@ class PassesTest {
     "large, 3000, 6000, 64, true, 3.2",
     "large, 20000, 400, 1, true, 4.25",
     "broken, 3000, 2000, 64, true, 2.65",
-    "lost-aborts, 3000, 2000, 64, true, 2.5",
+    "lost-aborts, 3000, 2000, 64, true, 2.54",
     "lost-commits, 3000, 2000, 64, true, 2.54",
     "uneven, 3000, 2000, 64, false, 1.3",
     "changelog, 3000, 2000, 64, false, 1.3"

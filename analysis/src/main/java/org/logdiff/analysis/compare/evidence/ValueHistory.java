@@ -10,6 +10,8 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * timestamp, so the answers that use it may only withdraw certainty or rank causes.
  */
 public final class ValueHistory {
+  private static final long SKEW_MS = 3_600_000;
+
   private final PartitionContext context;
   private final Outages outages;
 
@@ -69,7 +71,8 @@ public final class ValueHistory {
     List<ClusterWord.Absence> all =
         holders(value).boxed().flatMap(r -> longAbsences.get(r).stream()).toList();
     return !all.isEmpty()
-        && all.stream().noneMatch(each -> mayEndAfter(each, value))
+        && all.stream()
+            .noneMatch(each -> mayEndAfter(each, value) || mayBeOfSkewedClock(each, value))
         && holders(value)
             .noneMatch(r -> outages.mayBeMissedUnseen(r, value.offset() + 1, Long.MAX_VALUE));
   }
@@ -100,6 +103,11 @@ public final class ValueHistory {
 
   private static boolean mayEndAfter(ClusterWord.Absence absence, KeyRecord value) {
     return !absence.isOver() || absence.isBackLater() || absence.untilMs() >= value.timestamp();
+  }
+
+  /** An absence without a record of the metadata log has the times of text logs, or of a person. */
+  private static boolean mayBeOfSkewedClock(ClusterWord.Absence absence, KeyRecord value) {
+    return absence.exhibits().isEmpty() && absence.untilMs() + SKEW_MS >= value.timestamp();
   }
 
   private IntStream holders(KeyRecord value) {
