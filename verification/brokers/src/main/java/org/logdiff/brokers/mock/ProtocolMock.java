@@ -683,6 +683,7 @@ public final class ProtocolMock implements AutoCloseable {
             .setLogStartOffset(0)
             .setHighWatermark(partition.endOffset)
             .setLastStableOffset(partition.endOffset)
+            .setAbortedTransactions(abortedFrom(asked.fetchOffset(), partition.log(node)))
             .setRecords(from(asked.fetchOffset(), partition.log(node), asked.partitionMaxBytes()));
     return new FetchResponseData()
         .setResponses(
@@ -690,6 +691,33 @@ public final class ProtocolMock implements AutoCloseable {
                 new FetchResponseData.FetchableTopicResponse()
                     .setTopic(topic.topic())
                     .setPartitions(List.of(answer))));
+  }
+
+  /** The entries of an intact transaction index whose markers are at or above an offset. */
+  private static List<FetchResponseData.AbortedTransaction> abortedFrom(
+      long offset, Map<Long, MemoryRecords> log) {
+    List<FetchResponseData.AbortedTransaction> aborted = new ArrayList<>();
+    Map<Long, Long> firstOffsets = new TreeMap<>();
+    for (MemoryRecords records : log.values()) {
+      RecordBatch batch = records.firstBatch();
+      if (batch == null || !batch.isTransactional()) {
+        continue;
+      }
+      if (!batch.isControlBatch()) {
+        firstOffsets.putIfAbsent(batch.producerId(), batch.baseOffset());
+      } else if (batch.iterator().hasNext()) {
+        Long firstOffset = firstOffsets.remove(batch.producerId());
+        if (firstOffset != null
+            && batch.baseOffset() >= offset
+            && ControlRecordType.parse(batch.iterator().next().key()) == ControlRecordType.ABORT) {
+          aborted.add(
+              new FetchResponseData.AbortedTransaction()
+                  .setProducerId(batch.producerId())
+                  .setFirstOffset(firstOffset));
+        }
+      }
+    }
+    return aborted;
   }
 
   /** Whole batches, and at least one. */
