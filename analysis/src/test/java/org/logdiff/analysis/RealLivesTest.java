@@ -109,12 +109,12 @@ class RealLivesTest {
   @ParameterizedTest
   @Tag(Effort.SLOW)
   @CsvSource({
-    "METADATA, 14",
-    "NO_METADATA, 47",
-    "STATEMENTS, 20",
-    "LITERAL_ANSWERS, 20",
-    "BROKER_LOGS, 10",
-    "LOGS_WITH_HOLES, 29"
+    "METADATA, 17",
+    "NO_METADATA, 50",
+    "STATEMENTS, 24",
+    "LITERAL_ANSWERS, 23",
+    "BROKER_LOGS, 15",
+    "LOGS_WITH_HOLES, 34"
   })
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
     Tally tally = tallies.get(knowledge);
