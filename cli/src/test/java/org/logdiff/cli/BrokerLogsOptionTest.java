@@ -302,7 +302,7 @@ class BrokerLogsOptionTest {
 
   @Test
   void theQuestionOffersTheLogsFirstAndSaysWhereTheyLie() {
-    String text = run(1, "--plan");
+    String text = run(1, "--verbose");
     assertTrue(
         text.matches(
             "(?s).*depends on it:\\s+- The brokers' text logs seem to be in \\S*3\\.9\\.1/logs\\.\\s+- The brokers' server.log and state-change.log can tell, if they reach back to each broker's last start before 20.*: add --broker-logs PATH\\..*"),
@@ -341,7 +341,7 @@ class BrokerLogsOptionTest {
                 .filter(line -> line.at.toEpochMilli() > leftMs + 10_000)
                 .map(Line::plain)
                 .toList());
-    String text = run(1, "--broker-logs", late, "--plan");
+    String text = run(1, "--broker-logs", late, "--verbose");
     assertTrue(text.matches("(?s).*out of the ISR until [^,]*, or at another time.*"), text);
     assertTrue(text.contains("back to each broker's last start before 2026-12-29"), text);
   }

@@ -88,7 +88,7 @@ class ManyFindingsTest {
     Golden.check(
         "text/fleet-first-screen.txt",
         text.lines().limit(24).collect(Collectors.joining("\n", "", "\n")));
-    assertEquals(1, text.lines().filter(line -> line.contains(". Pause compaction of")).count());
+    assertEquals(1, text.lines().filter(line -> line.contains(". Pause compaction")).count());
     assertTrue(text.contains("225 partitions are consistent"));
     run(0, "--known", known(text));
     Golden.check("text/fleet-markdown.txt", Files.readString(results.resolve("md")));

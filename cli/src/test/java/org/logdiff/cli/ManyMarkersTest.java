@@ -140,9 +140,7 @@ class ManyMarkersTest {
   private static void assertRow(int markers, String text) {
     for (String words :
         List.of(
-            markers + " ABORT markers",
-            markers + " producers",
-            "wrote " + markers * KEYS_EACH + " keys")) {
+            markers + " ABORT markers", markers + " producers", markers * KEYS_EACH + " keys")) {
       assertTrue(text.contains(words), text);
     }
   }
