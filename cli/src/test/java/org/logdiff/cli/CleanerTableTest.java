@@ -88,13 +88,19 @@ class CleanerTableTest {
   @Test
   void theShellAndThePageShowTheSameTable() {
     String text = run(1, "clean " + LOST);
-    assertEquals(text, run(1, "shell " + LOST + " -p foo-0 -c clean"));
+    // The hints of the shell name its own commands.
+    String inShell = run(1, "shell " + LOST + " -p foo-0 -c clean");
+    assertEquals(table(text), table(inShell));
     String why = run(0, "shell " + LOST + " -p foo-0 -c", "why 1");
-    assertTrue(text.startsWith(why.substring(0, why.indexOf("The comparison")).strip()), why);
+    assertTrue(inShell.startsWith(why.substring(0, why.indexOf("The comparison")).strip()), why);
     String section = section(run(1, LOST + " --report -"));
     assertEquals(
         words(text.substring(0, text.indexOf("The verdict")).replace(" (kafka2)", "")),
         words(section.replaceAll("<[^>]+>", " ").replace("&#39;", "'")));
+  }
+
+  private static String table(String text) {
+    return text.substring(text.indexOf("  record  "), text.indexOf("The files do not confirm"));
   }
 
   private static String section(String page) {

@@ -118,7 +118,7 @@ public final class DeleteRetention {
    * Whether an absence may have outlasted the value, and was more than a restart if that is
    * unknown.
    */
-  boolean mayBeLong(ClusterWord.Absence absence) {
+  public boolean mayBeLong(ClusterWord.Absence absence) {
     Shortest kept = during(absence);
     return !absence.isShorterThan(
         kept.isCertain() ? kept.ms() : Math.min(kept.ms(), LONGEST_RESTART_MS));

@@ -22,7 +22,7 @@ public record ComparedCopies(PartitionEvidence evidence) implements CopyDoubts.C
 
   @Override
   public boolean hadOutageAbove(int replica, long offset) {
-    return !mayBeOfOneRound(replica)
+    return (!mayBeOfOneRound(replica) || wasAwayForLong(replica))
         && evidence
             .details()
             .filter(all -> all.outages().above(offset).isShownAway(replica))
@@ -34,6 +34,14 @@ public record ComparedCopies(PartitionEvidence evidence) implements CopyDoubts.C
     return evidence.context().ranges().get(number).wasReadEarlier()
         || (evidence.context().replicas().get(number).copy().stillRuns()
             && mayBeOfOneRound(number));
+  }
+
+  /** A log that was only copied earlier looks like an outage too, but not in the metadata log. */
+  private boolean wasAwayForLong(int replica) {
+    ClusterWord cluster = evidence.context().cluster();
+    return evidence.context().replicas().get(replica).nodeId().stream()
+        .flatMap(nodeId -> cluster.absences(nodeId).stream())
+        .anyMatch(cluster.deleteRetention()::mayBeLong);
   }
 
   /** Whether a log ends before others, and neither the ISR nor the files' times show an outage. */
