@@ -130,7 +130,7 @@ public final class PlanPath {
                 ClusterAction.ASK_ABOUT_KEYS,
                 "ask about a few keys only",
                 ClusterAction.DECIDE,
-                "decide by past outages and elections",
+                "decide by past outages and elections, as with --away",
                 FileAction.SALVAGE,
                 "salvage the log if no other replica is correct")
             .get(action.type());
