@@ -39,7 +39,7 @@ class SmallHeapIT {
   void thousandsOfLostMarkersHaveTheSameAnswerInAnyHeap() throws Exception {
     generate(
         "--shape lost-aborts --records 20000 --producers 4000 --records-per-batch 5 --value-bytes 8");
-    assertSameInAnyHeap("The transactions wrote 20000 keys");
+    assertSameInAnyHeap("(20000 keys)");
   }
 
   @Test
@@ -89,7 +89,8 @@ class SmallHeapIT {
       throws IOException, InterruptedException {
     String small = answerIn("48m", "2", options);
     assertTrue(small.contains(words), small);
-    assertFalse(small.matches("(?s).*at least \\d.*"), small);
+    // The removed values are counted among a sample of keys, which no heap changes.
+    assertFalse(small.matches("(?s).*at least \\d+\\b(?! committed value).*"), small);
     assertEquals(answerIn("1g", "1", options), small);
   }
 
