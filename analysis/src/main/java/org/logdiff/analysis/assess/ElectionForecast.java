@@ -218,16 +218,16 @@ public record ElectionForecast(
     if (leader.committedOffset > leader.endOffset
         || held.stream().anyMatch(log -> log.committedOffset > keptUntil(log, leader))) {
       return Stake.COMMITTED;
-    } // a
+    }
     if (elected.way() == Election.Way.UNCLEAN
         || held.stream()
             .anyMatch(
                 log -> leader.ledEpochs.contains(log.epochs.epochAt(firstOffset).orElse(-1)))) {
       return Stake.LIKELY_COMMITTED;
-    } // b
+    }
     return elected.way() == Election.Way.FROM_ISR_OR_ELR && leader.copy.wasStoppedCleanly()
         ? Stake.UNCOMMITTED
-        : Stake.POSSIBLY_COMMITTED; // d, c
+        : Stake.POSSIBLY_COMMITTED;
   }
 
   /**

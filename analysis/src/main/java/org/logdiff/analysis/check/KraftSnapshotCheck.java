@@ -26,15 +26,16 @@ import org.logdiff.format.privacy.Shown;
  *
  * <table>
  * <caption>Rows</caption>
- * <tr><td>a</td><td>each batch is intact, and can be decompressed</td></tr>
- * <tr><td>b</td><td>the first record is a snapshot header</td></tr>
- * <tr><td>c</td><td>the last record is a snapshot footer</td></tr>
- * <tr><td>d</td><td>in a deep check: each record follows its schema</td></tr>
+ * <tr><td>each batch is intact, and can be decompressed</td></tr>
+ * <tr><td>the first record is a snapshot header</td></tr>
+ * <tr><td>the last record is a snapshot footer</td></tr>
+ * <tr><td>in a deep check: each record follows its schema</td></tr>
  * </table>
  *
  * <p>Source: {@code org.apache.kafka.snapshot.RecordsSnapshotWriter} and {@code
- * RecordsSnapshotReader}, Kafka 4.4.0: a node that loads one with a or b stops; c is not looked at,
- * but a snapshot gets its name only once the footer is written.
+ * RecordsSnapshotReader}, Kafka 4.4.0: a node stops if it loads a snapshot with a damaged batch or
+ * without a header. It does not look for the footer, but a snapshot gets its name only once the
+ * footer is written.
  */
 final class KraftSnapshotCheck implements ReplicaCheck {
   private static final String EFFECT =

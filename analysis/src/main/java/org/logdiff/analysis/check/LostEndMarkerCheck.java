@@ -23,9 +23,9 @@ import org.logdiff.analysis.transaction.ProducerState;
  *
  * <table>
  * <caption>Rows: data at epoch e, open, is followed by the same producer's</caption>
- * <tr><td>J</td><td>gravestone at e or e + 1 (the empty-marker law)</td><td>the marker was there, or in a gap
+ * <tr><td>only an empty batch</td><td>gravestone at e or e + 1 (the empty-marker law)</td><td>the marker was there, or in a gap
  *     before</td></tr>
- * <tr><td>K</td><td>data or gravestone at a higher epoch, COMMIT above e + 1, ABORT above e + 2,
+ * <tr><td>epoch raised</td><td>data or gravestone at a higher epoch, COMMIT above e + 1, ABORT above e + 2,
  *     and a gap lies between</td><td>the marker was in a gap</td></tr>
  * </table>
  *

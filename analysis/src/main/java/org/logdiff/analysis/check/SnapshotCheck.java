@@ -23,16 +23,16 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * only in these rows, of which the first also holds without a log:
  *
  * <table>
- * <caption>Rows</caption>
- * <tr><td>A</td><td>it speaks of offsets at or above its own</td></tr>
- * <tr><td>B</td><td>a transaction is open in the log, and not in the snapshot</td></tr>
- * <tr><td>C</td><td>a transaction is open in the snapshot from an offset on, at or above which the
+ * <caption>The rows of docs/internals/check.md, with their letters in the JSON</caption>
+ * <tr><td>ahead of its offset (A)</td><td>it speaks of offsets at or above its own</td></tr>
+ * <tr><td>forgotten transaction (B)</td><td>a transaction is open in the log, and not in the snapshot</td></tr>
+ * <tr><td>ended transaction (C)</td><td>a transaction is open in the snapshot from an offset on, at or above which the
  *     log has the producer's end marker</td></tr>
- * <tr><td>D</td><td>a transaction begins later in the snapshot than in the log</td></tr>
- * <tr><td>E</td><td>the log has later data of the producer than the snapshot, at the same
+ * <tr><td>later beginning (D)</td><td>a transaction begins later in the snapshot than in the log</td></tr>
+ * <tr><td>later batch (E)</td><td>the log has later data of the producer than the snapshot, at the same
  *     epoch</td></tr>
- * <tr><td>F</td><td>both have the same last data, but another sequence or size of it</td></tr>
- * <tr><td>G</td><td>the log has a higher producer epoch than the snapshot</td></tr>
+ * <tr><td>other last batch (F)</td><td>both have the same last data, but another sequence or size of it</td></tr>
+ * <tr><td>higher epoch (G)</td><td>the log has a higher producer epoch than the snapshot</td></tr>
  * </table>
  *
  * <p>Source: {@code ProducerStateManager.takeSnapshot}, {@code ProducerAppendInfo}, Kafka 4.4.0.

@@ -11,19 +11,20 @@ import java.util.Optional;
  * position is not met, so data that its producer committed later in that range does not enter the
  * map in this pass.
  *
- * <p>Range, choice, map, groups and rules 1, 2, 3 and 5 (docs/internals/semantics.md, 2) are the
- * same in 3.9.1, 4.0.2, 4.2.1 and 4.4.0, and so are the indexes: an entry in both once more than
- * {@code index.interval.bytes} were written since the last ({@code GeneratedLogsOracleTest}).
- * (4.0.0 looks once for all batches that it writes at once, so its indexes may have fewer entries.)
+ * <p>The dirty range, the choice of a log, the offset map, the groups of segments and all rules
+ * except that for empty batches (docs/internals/semantics.md, 2) are the same in 3.9.1, 4.0.2,
+ * 4.2.1 and 4.4.0, and so are the indexes: an entry in both once more than {@code
+ * index.interval.bytes} were written since the last ({@code GeneratedLogsOracleTest}). (4.0.0 looks
+ * once for all batches that it writes at once, so its indexes may have fewer entries.)
  *
  * <p>Messages of magic 0 and 1 have no delete horizon and leave no empty batch. Up to 3.9 they stay
  * in their format, and their tombstones go once the file they lie in is older, by more than {@code
  * delete.retention.ms}, than the last file cleaned before. Small files are made one, as old as the
  * youngest, so a tombstone may stay for ever (KAFKA-8522). From 4.0 on (KAFKA-13093), a pass writes
- * all that it keeps as magic 2, with a delete horizon, and rule 5 applies. Either way a tombstone
- * goes later than every older value of its key, and the tombstone law holds. A message that would
- * have to carry the log's end (rule 4) with no record left stops the cleaners of 4.0 to 4.4: they
- * take the partition for uncleanable.
+ * all that it keeps as magic 2, and gives it a delete horizon like any other batch. Either way a
+ * tombstone goes later than every older value of its key, and the tombstone law holds. A message
+ * that would have to preserve the log end with no record left stops the cleaners of 4.0 to 4.4:
+ * they take the partition for uncleanable.
  */
 public enum CleanerProfile {
   /** Read from {@code kafka.log.Cleaner} (LogCleaner.scala), 3.9.1. */

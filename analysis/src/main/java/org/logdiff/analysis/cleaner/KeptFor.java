@@ -4,7 +4,7 @@ package org.logdiff.analysis.cleaner;
  * Why a batch is kept even if none of its records is. The first row that fits.
  *
  * <p>Source: {@code Cleaner.cleanInto}, Kafka 4.4.0, 4.2.1; {@code kafka.log.Cleaner}, 3.9.1, which
- * has no row v.
+ * never keeps a batch for the log end.
  */
 public enum KeptFor {
   /** The last data batch of a producer that is still active. */

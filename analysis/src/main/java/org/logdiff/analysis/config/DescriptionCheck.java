@@ -12,8 +12,8 @@ import org.logdiff.analysis.replica.intake.ForeignDescription.Sign;
 import org.logdiff.format.KafkaUuid;
 
 /**
- * Compares one text of {@code --config} with the replicas. The letters are the rows of the table in
- * docs/reference/settings.md.
+ * Compares one text of {@code --config} with the replicas. The comments name the rows of "Files of
+ * another cluster" in docs/reference/settings.md.
  */
 final class DescriptionCheck {
   private final int index;
@@ -36,7 +36,7 @@ final class DescriptionCheck {
 
   private List<ForeignDescription> run() {
     Set<String> clusterIds = text.clusterId() == null ? Set.of() : replicas.clusterIds();
-    if (!clusterIds.isEmpty() && !clusterIds.contains(text.clusterId())) { // a
+    if (!clusterIds.isEmpty() && !clusterIds.contains(text.clusterId())) { // other cluster
       return List.of(
           new ForeignDescription(
               index, Sign.CLUSTER_ID, "", text.clusterId(), clusterIds.iterator().next(), true));
@@ -45,9 +45,13 @@ final class DescriptionCheck {
     text.checkableTopics().forEach(this::check);
     Optional<ForeignDescription> first =
         differences.stream()
-            .filter(ForeignDescription::hasOtherId) // b
+            .filter(ForeignDescription::hasOtherId) // other topics
             .findFirst()
-            .or(() -> differences.stream().filter(any -> !hasFittingTopic).findFirst()); // d
+            .or(
+                () ->
+                    differences.stream()
+                        .filter(any -> !hasFittingTopic)
+                        .findFirst()); // no topic fits
     return hasSameId || first.isEmpty() ? differences : List.of(first.get().forWholeText());
   }
 
@@ -67,8 +71,10 @@ final class DescriptionCheck {
     }
     Optional<ForeignDescription> difference =
         other != null
-            ? Optional.of(difference(Sign.TOPIC_ID, topic, described, other)) // c
-            : held.stream().flatMap(each -> misplaced(topic, each).stream()).findFirst(); // e
+            ? Optional.of(difference(Sign.TOPIC_ID, topic, described, other)) // recreated topic
+            : held.stream()
+                .flatMap(each -> misplaced(topic, each).stream())
+                .findFirst(); // other replicas
     difference.ifPresent(differences::add);
     hasFittingTopic |= difference.isEmpty() && !held.isEmpty();
   }

@@ -52,10 +52,10 @@ import org.logdiff.format.privacy.Shown;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>another partition has the same segment, and more speaks for this partition, or the evidence fits a producer that writes to both</td><td>its own log</td></tr>
- * <tr><td>b</td><td>another partition has the same segment, and more speaks for that partition</td><td>a copy</td></tr>
- * <tr><td>c</td><td>another partition has the same segment, and as much speaks for either</td><td>in doubt</td></tr>
- * <tr><td>d</td><td>its leader epochs contradict the metadata log</td><td>in doubt</td></tr>
+ * <tr><td>another partition has the same segment, and more speaks for this partition, or the evidence fits a producer that writes to both</td><td>its own log</td></tr>
+ * <tr><td>another partition has the same segment, and more speaks for that partition</td><td>a copy</td></tr>
+ * <tr><td>another partition has the same segment, and as much speaks for either</td><td>in doubt</td></tr>
+ * <tr><td>its leader epochs contradict the metadata log</td><td>in doubt</td></tr>
  * </table>
  */
 public final class ForeignLogs {

@@ -25,8 +25,8 @@ import org.logdiff.format.privacy.Shown;
  *
  * <table>
  * <caption>Rows</caption>
- * <tr><td>a</td><td>the batches contradict leader-epoch-checkpoint</td><td>that file is doubted</td></tr>
- * <tr><td>b</td><td>one kind of file names a later end, but the broker has closed the log at its present end, or the replicas in the ISR end there too</td><td>that file is doubted</td></tr>
+ * <tr><td>the batches contradict leader-epoch-checkpoint</td><td>that file is doubted</td></tr>
+ * <tr><td>one kind of file names a later end, but the broker has closed the log at its present end, or the replicas in the ISR end there too</td><td>that file is doubted</td></tr>
  * </table>
  *
  * @param storedEndOffset how far the log went at least
@@ -63,12 +63,12 @@ public record LogBounds(
     Optional<BatchLocator.Located> refuting =
         claimsMoreThanSegments(replica) ? batchAgainstEpochs(replica) : Optional.empty();
     Optional<Contradiction> contradiction = Optional.empty();
-    if (refuting.isPresent()) { // a
+    if (refuting.isPresent()) {
       claims.removeIf(claim -> claim.kind() == Kind.LEADER_EPOCH);
       contradiction = Optional.of(ofEpochs(log, refuting.get()));
     }
     List<Claim> beyond = claims.stream().filter(claim -> claim.offset() > end).toList();
-    if (beyond.stream().map(Claim::kind).distinct().count() == 1 && refuting.isEmpty()) { // b
+    if (beyond.stream().map(Claim::kind).distinct().count() == 1 && refuting.isEmpty()) {
       contradiction = outvoted(log, beyond.get(beyond.size() - 1));
       contradiction.ifPresent(any -> claims.removeAll(beyond));
     }

@@ -25,10 +25,10 @@ import org.logdiff.format.privacy.Shown;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>no directory, and it was empty at a clean shutdown, or another replica in the ISR is empty</td><td>nothing</td></tr>
- * <tr><td>b</td><td>no directory, and the only replica, or the first to be elected</td><td>error</td></tr>
- * <tr><td>c</td><td>no directory, and it can be elected</td><td>undetermined</td></tr>
- * <tr><td>d</td><td>only the unfinished copy of a move between log dirs, and it can be elected</td><td>error</td></tr>
+ * <tr><td>no directory, and it was empty at a clean shutdown, or another replica in the ISR is empty</td><td>nothing</td></tr>
+ * <tr><td>no directory, and the only replica, or the first to be elected</td><td>error</td></tr>
+ * <tr><td>no directory, and it can be elected</td><td>undetermined</td></tr>
+ * <tr><td>only the unfinished copy of a move between log dirs, and it can be elected</td><td>error</td></tr>
  * </table>
  */
 final class AssignedLogs {
@@ -61,7 +61,7 @@ final class AssignedLogs {
     return all;
   }
 
-  /** Rows a to c, for an assigned partition of which the broker has no directory in use. */
+  /** Judges an assigned partition of which the broker has no directory in use. */
   Optional<Hazard> ofAbsent(TopicPartition partition) {
     Election roles = elections.roles(partition).orElseThrow();
     boolean isOnly = roles.replicas().size() == 1;
@@ -105,8 +105,8 @@ final class AssignedLogs {
   }
 
   /**
-   * Row d. The checkpoints of the copy's log dir describe the copy, so nothing shows how far the
-   * replica went. The broker creates an empty log beside the copy.
+   * Judges the unfinished copy of a move. The checkpoints of the copy's log dir describe the copy,
+   * so nothing shows how far the replica went. The broker creates an empty log beside the copy.
    */
   Optional<Hazard> ofUnfinishedMove(LoadedLog future) {
     TopicPartition partition = future.partition();

@@ -21,12 +21,12 @@ import org.logdiff.format.layout.PartitionDirectory;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>the simulated start has its own finding for the file</td><td>no</td></tr>
- * <tr><td>b</td><td>in a segment that is below the log start offset, or that known retention settings delete at once</td><td>no</td></tr>
- * <tr><td>c</td><td>in an index or in the leader epochs of a segment that the start recovers</td><td>no</td></tr>
- * <tr><td>d</td><td>in a producer snapshot that the broker does not load</td><td>no</td></tr>
- * <tr><td>e</td><td>in the leader epochs of a partition that has no followers, or the broker has no leader epochs at all</td><td>no</td></tr>
- * <tr><td>f</td><td>else</td><td>yes</td></tr>
+ * <tr><td>the simulated start has its own finding for the file</td><td>no</td></tr>
+ * <tr><td>in a segment that is below the log start offset, or that known retention settings delete at once</td><td>no</td></tr>
+ * <tr><td>in an index or in the leader epochs of a segment that the start recovers</td><td>no</td></tr>
+ * <tr><td>in a producer snapshot that the broker does not load</td><td>no</td></tr>
+ * <tr><td>in the leader epochs of a partition that has no followers, or the broker has no leader epochs at all</td><td>no</td></tr>
+ * <tr><td>else</td><td>yes</td></tr>
  * </table>
  *
  * @param servedFromOffset see {@link AccountedLog}
@@ -69,7 +69,9 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
     return BrokerTexts.latestLeaderEpoch(view, log.directory()) >= 0;
   }
 
-  /** Row b, which also holds for the damage that the comparison finds. */
+  /**
+   * Damage in a segment that is no longer served does not count, also if the comparison finds it.
+   */
   boolean isInExpiredSegment(Finding finding) {
     return finding.exhibits().stream()
         .limit(1)

@@ -26,12 +26,12 @@ import org.logdiff.format.disk.EvidenceView;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>below anybody's high watermark, and elected if it starts first</td><td>error</td></tr>
- * <tr><td>a'</td><td>below another replica's high watermark, and in the controller's ISR, as after a power failure of all nodes</td><td>error</td></tr>
- * <tr><td>b</td><td>not below its own high watermark or recovery point</td><td>nothing</td></tr>
- * <tr><td>c</td><td>nothing shows that another replica has the records</td><td>error</td></tr>
- * <tr><td>d</td><td>in the ISR, or an unclean election is allowed</td><td>error</td></tr>
- * <tr><td>e</td><td>else; without metadata it stays open whether it can lead</td><td>warning</td></tr>
+ * <tr><td>below anybody's high watermark, and elected if it starts first</td><td>error</td></tr>
+ * <tr><td>below another replica's high watermark, and in the controller's ISR, as after a power failure of all nodes</td><td>error</td></tr>
+ * <tr><td>not below its own high watermark or recovery point</td><td>nothing</td></tr>
+ * <tr><td>nothing shows that another replica has the records</td><td>error</td></tr>
+ * <tr><td>in the ISR, or an unclean election is allowed</td><td>error</td></tr>
+ * <tr><td>else; without metadata it stays open whether it can lead</td><td>warning</td></tr>
  * </table>
  */
 final class ShortLogs {
@@ -104,7 +104,9 @@ final class ShortLogs {
     if (highWatermark <= end
         && end < committed
         && isDeciding
-        && state.filter(last -> last.isr().contains(node)).isPresent()) { // a'
+        && state
+            .filter(last -> last.isr().contains(node))
+            .isPresent()) { // as after a power failure of all nodes
       return Optional.of(
           new Hazard(
               Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG,

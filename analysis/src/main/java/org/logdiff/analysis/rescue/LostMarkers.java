@@ -23,15 +23,15 @@ import org.logdiff.analysis.witness.TransactionCoordinatorLog;
  *
  * <table>
  *   <caption>Proofs</caption>
- *   <tr><td>a</td><td>a transaction index lists it: aborted</td></tr>
- *   <tr><td>b</td><td>it goes on behind the hole, by a producer snapshot, by its sequences, or by
+ *   <tr><td>a transaction index lists it: aborted</td></tr>
+ *   <tr><td>it goes on behind the hole, by a producer snapshot, by its sequences, or by
  *       its epoch under transaction.version=2: as the producer's next marker says</td></tr>
- *   <tr><td>c</td><td>another replica has its records and their marker</td></tr>
- *   <tr><td>d</td><td>the coordinator's log has its outcome, without resting on clocks</td></tr>
- *   <tr><td>e</td><td>the segment's transaction index is whole and does not list it, and it has
+ *   <tr><td>another replica has its records and their marker</td></tr>
+ *   <tr><td>the coordinator's log has its outcome, without resting on clocks</td></tr>
+ *   <tr><td>the segment's transaction index is whole and does not list it, and it has
  *       ended or a COMMIT follows: committed</td></tr>
- *   <tr><td>f</td><td>the operator says it</td></tr>
- *   <tr><td>g</td><td>none of its records is left, so the outcome changes nothing</td></tr>
+ *   <tr><td>the operator says it</td></tr>
+ *   <tr><td>none of its records is left, so the outcome changes nothing</td></tr>
  * </table>
  */
 final class LostMarkers {

@@ -25,10 +25,10 @@ import org.logdiff.analysis.witness.TopicHistory;
  *
  * <table>
  * <caption>Causes; the first that applies</caption>
- * <tr><td>a</td><td>the high watermark has not passed the oldest segment</td></tr>
- * <tr><td>b</td><td>a move between log dirs has paused retention</td></tr>
- * <tr><td>c</td><td>the settings are assumed, and may be wrong</td></tr>
- * <tr><td>d</td><td>else retention is stuck until the broker restarts</td></tr>
+ * <tr><td>the high watermark has not passed the oldest segment</td></tr>
+ * <tr><td>a move between log dirs has paused retention</td></tr>
+ * <tr><td>the settings are assumed, and may be wrong</td></tr>
+ * <tr><td>else retention is stuck until the broker restarts</td></tr>
  * </table>
  */
 final class OverdueRetention {

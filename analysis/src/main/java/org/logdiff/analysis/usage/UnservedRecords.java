@@ -22,9 +22,9 @@ import org.logdiff.format.TopicPartition;
  *
  * <table>
  * <caption>By the status of the records</caption>
- * <tr><td>a</td><td>discarded</td><td>the files could go, and may be moved</td></tr>
- * <tr><td>b</td><td>in doubt</td><td>they may be moved, and the step says to keep them</td></tr>
- * <tr><td>c</td><td>wanted</td><td>they stay, so that {@code start} finds them</td></tr>
+ * <tr><td>discarded</td><td>the files could go, and may be moved</td></tr>
+ * <tr><td>in doubt</td><td>they may be moved, and the step says to keep them</td></tr>
+ * <tr><td>wanted</td><td>they stay, so that {@code start} finds them</td></tr>
  * </table>
  */
 final class UnservedRecords {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.cleaner.BatchCase.ControlKind;
 import org.logdiff.analysis.cleaner.RecordCase.TombstoneRule;
 
-/** The lettered rows over all combinations, each against the sentence that the rule is. */
+/** Holds each rule of the cleaner against its own sentence, over all combinations. */
 class CleanerRulesTest {
   private static final List<Boolean> EITHER = List.of(false, true);
 

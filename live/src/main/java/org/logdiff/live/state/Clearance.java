@@ -79,7 +79,7 @@ record Clearance(
     if (now == null) {
       return Optional.of(old);
     }
-    if (areAllFetched && now.isOnAll()) { // row a
+    if (areAllFetched && now.isOnAll()) { // wrong on all
       if (found.stream().anyMatch(old::isStuckAgainIn)) {
         return Optional.empty();
       }
@@ -87,18 +87,20 @@ record Clearance(
       left.addAll(now.absent());
       return Optional.of(old.with(old.symptoms().withOnly(left), Doubt.ON_ALL_REPLICAS));
     }
-    if (!now.absent().isEmpty() && !wasNeverCopied(old)) { // row b
+    if (!now.absent().isEmpty() && !wasNeverCopied(old)) { // values gone on all
       return Optional.of(areAllFetched ? old.with(old.symptoms(), Doubt.UNPROVEN) : old);
     }
-    if (old.doubt() == Doubt.NONE && !now.isOnAll() && isFoundAgain(old, now)) { // row c
+    if (old.doubt() == Doubt.NONE && !now.isOnAll() && isFoundAgain(old, now)) { // found again
       return Optional.empty();
     }
     if (now.isOnAny()
-        || !((areAllFetched && hasAllReplicas && isDecided) || isOnlyReplicaRead())) { // row d
+        || !((areAllFetched && hasAllReplicas && isDecided)
+            || isOnlyReplicaRead())) { // not proven repaired
       return Optional.of(old);
     }
     return !mayHaveSpreadByElection(old)
-            && (old.symptoms().isComplete() || keepsCorrectReplica(old)) // rows e and f
+            && (old.symptoms().isComplete()
+                || keepsCorrectReplica(old)) // all or sampled symptoms gone
         ? Optional.empty()
         : Optional.of(old.with(old.symptoms(), Doubt.UNPROVEN));
   }

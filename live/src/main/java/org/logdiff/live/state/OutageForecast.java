@@ -73,23 +73,21 @@ public record OutageForecast(
    * docs/reference/monitoring.md.
    */
   public enum Stage {
-    /** Row a: the time is up, so the replica may already have missed something. */
+    /** The time is up, so the replica may already have missed something. */
     OVERDUE(Answer.AT_RISK),
-    /** Row b: half of the time is gone. */
+    /** Half of the time is gone. */
     DUE(Answer.AT_RISK),
-    /**
-     * Row c: it was outside the ISR at the first observation, or was assigned to a stopped broker.
-     */
+    /** It was outside the ISR at the first observation, or was assigned to a stopped broker. */
     START_UNKNOWN(Answer.UNDETERMINED),
-    /** Row d: compaction was paused after the time was up, or the start is unknown. */
+    /** Compaction was paused after the time was up, or the start is unknown. */
     PAUSED_LATE(Answer.UNDETERMINED),
-    /** Row e: the replica is back after the time was up, and has not been compared since. */
+    /** The replica is back after the time was up, and has not been compared since. */
     RETURNED(Answer.UNDETERMINED),
-    /** Row f: less than half of the time is gone. */
+    /** Less than half of the time is gone. */
     EARLY(Answer.NOT_AT_RISK),
-    /** Row g: compaction was paused in time. */
+    /** Compaction was paused in time. */
     PAUSED(Answer.NOT_AT_RISK),
-    /** Row h: the time is too short for a warning, so the next comparison takes the partition. */
+    /** The time is too short for a warning, so the next comparison takes the partition. */
     TOO_SHORT(Answer.NOT_AT_RISK);
 
     private final Answer answer;

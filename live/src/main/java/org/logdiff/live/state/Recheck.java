@@ -12,17 +12,17 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
  * docs/reference/monitoring.md.
  */
 public enum Recheck {
-  /** Row a: a replica is back in the ISR after an absence in which it can have missed something. */
+  /** A replica is back in the ISR after an absence in which it can have missed something. */
   LONG_OUTAGE,
-  /** Row b: {@code risk --metadata-only} has found a stuck transaction. */
+  /** {@code risk --metadata-only} has found a stuck transaction. */
   STUCK_TRANSACTION,
-  /** Row c: no run observed the partition for so long that it can have had such an outage. */
+  /** No run observed the partition for so long that it can have had such an outage. */
   UNOBSERVED,
-  /** Row d: a broker got a replica, which has copied the faults of the leader of that time. */
+  /** A broker got a replica, which has copied the faults of the leader of that time. */
   NEW_REPLICA,
-  /** Row e: the leader epoch rose in a way that the observed ISRs do not explain. */
+  /** The leader epoch rose in a way that the observed ISRs do not explain. */
   UNEXPLAINED_ELECTION,
-  /** Row f: as row a, but nothing was written while the replica was seen outside the ISR. */
+  /** A long outage, but nothing was written while the replica was seen outside the ISR. */
   LONG_OUTAGE_WHILE_IDLE,
   /** A replica is still outside the ISR, although the warning's time is up. It cannot be read. */
   STILL_OUT_OF_ISR;
@@ -40,7 +40,7 @@ public enum Recheck {
             .anyMatch(each -> state.mayHaveMissed(each) && cadence.canWarn(state.horizonMs(each)));
   }
 
-  /** The rows a to f, which a comparison can settle. */
+  /** The reasons that a comparison can settle, which are all but {@link #STILL_OUT_OF_ISR}. */
   static Optional<Recheck> of(PartitionState state, Cadence cadence) {
     ObservedHistory history = state.history();
     long readAtMs = state.verdict().readAtMs();

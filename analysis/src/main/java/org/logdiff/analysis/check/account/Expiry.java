@@ -22,12 +22,12 @@ import org.logdiff.format.message.InternalTopic;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
- * <tr><td>b</td><td>the settings in force delete them, nothing shows when they were set, and they would have deleted the first segment much earlier, or they purge the topic</td><td>in doubt</td></tr>
- * <tr><td>c</td><td>the settings in force delete them</td><td>discarded</td></tr>
- * <tr><td>d</td><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
- * <tr><td>e</td><td>they lie below a log start offset inside a segment, or are of a topic that Kafka purges with DeleteRecords</td><td>discarded</td></tr>
- * <tr><td>f</td><td>else</td><td>in doubt</td></tr>
+ * <tr><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
+ * <tr><td>the settings in force delete them, nothing shows when they were set, and they would have deleted the first segment much earlier, or they purge the topic</td><td>in doubt</td></tr>
+ * <tr><td>the settings in force delete them</td><td>discarded</td></tr>
+ * <tr><td>the settings of shortly before delete more than those in force</td><td>wanted</td></tr>
+ * <tr><td>they lie below a log start offset inside a segment, or are of a topic that Kafka purges with DeleteRecords</td><td>discarded</td></tr>
+ * <tr><td>else</td><td>in doubt</td></tr>
  * </table>
  */
 final class Expiry implements RetentionRule.Segments {
@@ -126,7 +126,7 @@ final class Expiry implements RetentionRule.Segments {
                 : "DeleteRecords or another retention setting removed them (give the settings of the topic and the broker with --config)"));
   }
 
-  /** Row b. On ZooKeeper and for a broker's properties file, only the log can show a change. */
+  /** On ZooKeeper and for a broker's properties file, only the log can show a change. */
   private Optional<String> signOfUnseenChange(ReplicaConfig now) throws IOException {
     long earlierMs = evidence.lastWriteMs() - SHORTLY_MS;
     if (Stream.of(ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES)

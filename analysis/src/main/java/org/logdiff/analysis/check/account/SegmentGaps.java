@@ -20,12 +20,12 @@ import org.logdiff.format.layout.LogFileName;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>an index or a producer snapshot names batches in the gap ({@link SegmentTraces})</td><td>missing</td></tr>
- * <tr><td>b</td><td>only an empty segment follows, and the broker has closed the log before the gap</td><td>perhaps missing</td></tr>
- * <tr><td>c</td><td>this broker's cleaner has reached the gap, by its checkpoint, by the files that it has replaced, or by gaps inside a neighbouring segment</td><td>perhaps compacted</td></tr>
- * <tr><td>d</td><td>the topic was compacted, and the replica can have fetched the gap from a leader</td><td>perhaps compacted</td></tr>
- * <tr><td>e</td><td>the topic is not compacted</td><td>missing</td></tr>
- * <tr><td>f</td><td>else</td><td>perhaps missing</td></tr>
+ * <tr><td>an index or a producer snapshot names batches in the gap ({@link SegmentTraces})</td><td>missing</td></tr>
+ * <tr><td>only an empty segment follows, and the broker has closed the log before the gap</td><td>perhaps missing</td></tr>
+ * <tr><td>this broker's cleaner has reached the gap, by its checkpoint, by the files that it has replaced, or by gaps inside a neighbouring segment</td><td>perhaps compacted</td></tr>
+ * <tr><td>the topic was compacted, and the replica can have fetched the gap from a leader</td><td>perhaps compacted</td></tr>
+ * <tr><td>the topic is not compacted</td><td>missing</td></tr>
+ * <tr><td>else</td><td>perhaps missing</td></tr>
  * </table>
  */
 final class SegmentGaps {

@@ -35,17 +35,17 @@ import org.logdiff.format.layout.LogFileName;
  * nothing. An ABORT without data has no entry.
  *
  * <table>
- * <caption>Rows</caption>
- * <tr><td>A</td><td>an ABORT ends data at f, and no entry names it</td><td>missing entry</td></tr>
- * <tr><td>B</td><td>an entry names an offset at which there is no ABORT</td><td>unfounded entry</td></tr>
- * <tr><td>C</td><td>the entry of an ABORT names another producer</td><td>wrong entry</td></tr>
- * <tr><td>D</td><td>it begins above f: aborted data below it is served as committed</td><td>wrong
+ * <caption>The rows of docs/internals/check.md, with their letters in the JSON</caption>
+ * <tr><td>missing entry (A)</td><td>an ABORT ends data at f, and no entry names it</td><td>missing entry</td></tr>
+ * <tr><td>entry without a marker (B)</td><td>an entry names an offset at which there is no ABORT</td><td>unfounded entry</td></tr>
+ * <tr><td>other producer (C)</td><td>the entry of an ABORT names another producer</td><td>wrong entry</td></tr>
+ * <tr><td>begins too late (D)</td><td>it begins above f: aborted data below it is served as committed</td><td>wrong
  *     entry</td></tr>
- * <tr><td>E</td><td>it begins at or below the producer's marker before: what that marker committed
+ * <tr><td>begins too early (E)</td><td>it begins at or below the producer's marker before: what that marker committed
  *     is hidden</td><td>wrong entry</td></tr>
- * <tr><td>F</td><td>its last stable offset lies above the first offset of a transaction that was
+ * <tr><td>LSO too high (F)</td><td>its last stable offset lies above the first offset of a transaction that was
  *     open then: the search for aborted transactions ends too early</td><td>wrong entry</td></tr>
- * <tr><td>G</td><td>its last stable offset is neither the offset after the ABORT nor one where
+ * <tr><td>impossible LSO (G)</td><td>its last stable offset is neither the offset after the ABORT nor one where
  *     another producer's transaction can have begun</td><td>wrong entry</td></tr>
  * </table>
  *

@@ -46,7 +46,7 @@ final class MarkerSteps {
     String replica = context.name(loss.replica());
     String witness = loss.witness() < 0 ? null : context.name(loss.witness());
     Optional<TransactionEnd> end = loss.transaction().end();
-    String lawM =
+    String markerLaw =
         "compaction never removes a marker while data of its transaction remains, so "
             + replica
             + " never received it";
@@ -64,7 +64,7 @@ final class MarkerSteps {
                       + replica
                       + " covers that offset and lacks it",
                   "5.2 i"),
-              new Step(Confidence.DERIVED, lawM, "law M"));
+              new Step(Confidence.DERIVED, markerLaw, "law M"));
       case ONLY_EMPTY_BATCH ->
           List.of(
               new Step(
@@ -78,7 +78,7 @@ final class MarkerSteps {
                           : ": its marker was there or in a gap before")
                       + ", but an empty batch ends no transaction",
                   "law E, 5.2 j"),
-              new Step(Confidence.DERIVED, lawM, "law M"));
+              new Step(Confidence.DERIVED, markerLaw, "law M"));
       case DATA_REMOVED ->
           List.of(
               new Step(
@@ -87,7 +87,8 @@ final class MarkerSteps {
                       + " has compacted data of that transaction away; compaction never passes an open"
                       + " transaction, so it had ended",
                   "law D, 5.2 k"),
-              new Step(Confidence.DERIVED, "no replica has its marker any more; " + lawM, "law M"));
+              new Step(
+                  Confidence.DERIVED, "no replica has its marker any more; " + markerLaw, "law M"));
       case EPOCH_RAISED ->
           List.of(
               new Step(
@@ -96,7 +97,7 @@ final class MarkerSteps {
                       + loss.transaction().nextOffset()
                       + " with a higher epoch, so the transaction had ended; no replica has its marker any more",
                   "5.2 k"),
-              new Step(Confidence.DERIVED, lawM, "law M"));
+              new Step(Confidence.DERIVED, markerLaw, "law M"));
       case INDEXES_DIFFER ->
           List.of(
               new Step(
@@ -111,7 +112,9 @@ final class MarkerSteps {
                       + " its transaction begins later: there this data had an earlier marker",
                   "5.2 k"),
               new Step(
-                  Confidence.DERIVED, "no replica has that marker any more; " + lawM, "law M"));
+                  Confidence.DERIVED,
+                  "no replica has that marker any more; " + markerLaw,
+                  "law M"));
       case GONE_BEFORE_CATCH_UP, AT_RISK -> new BehindSteps(context, transactions).of(loss);
       case HIDDEN_BY_DAMAGE -> List.of();
     };

@@ -133,7 +133,7 @@ class KeyJudgeTest {
   // The table, read row by row. Null is healthy.
 
   private static KeyCase row(int p, List<View> views) {
-    if (rowA(views) || rowB(views)) {
+    if (isSameRecord(views) || isExpiredTombstone(views)) {
       return null;
     }
     View own = views.get(p);
@@ -143,20 +143,20 @@ class KeyJudgeTest {
     List<View> others = new ArrayList<>(views);
     others.remove(p);
     if (isBehind(own, others)) {
-      return own.range().partsAtEnd() ? null : rowE(own, others, views);
+      return own.range().partsAtEnd() ? null : tombstoneNotFetched(own, others, views);
     }
-    KeyCase row = rowC(own, others);
-    row = row == null ? rowD(own, others) : row;
-    return row == null ? rowG(own, others) : row;
+    KeyCase row = tombstoneElsewhere(own, others);
+    row = row == null ? keyGoneElsewhere(own, others) : row;
+    return row == null ? olderValue(own, others) : row;
   }
 
-  /** a: equal on all: healthy, superseded. */
-  private static boolean rowA(List<View> views) {
+  /** All replicas have the same record, which is healthy. */
+  private static boolean isSameRecord(List<View> views) {
     return views.stream().mapToLong(View::state).distinct().count() == 1;
   }
 
-  /** b: tombstone@t here, none there; or two different tombstones: healthy, expired. */
-  private static boolean rowB(List<View> views) {
+  /** One replica has a tombstone, and the others nothing or another tombstone, which is healthy. */
+  private static boolean isExpiredTombstone(List<View> views) {
     return views.stream().noneMatch(View::isValue);
   }
 
@@ -180,10 +180,10 @@ class KeyJudgeTest {
   }
 
   /**
-   * c: value@o on P, tombstone@t on Q, t &gt; o, P's log covers t: lost-tombstone on P, observed at
-   * t. q: if damage on P may hide t, or a later record, undetermined.
+   * P has a value, and Q a later tombstone at an offset that P covers, so P has lost that
+   * tombstone. It is undetermined if damage on P may hide the tombstone or a later record.
    */
-  private static KeyCase rowC(View own, List<View> others) {
+  private static KeyCase tombstoneElsewhere(View own, List<View> others) {
     View latest = latest(own, others);
     if (latest == null || !latest.isTombstone()) {
       return null;
@@ -195,8 +195,8 @@ class KeyJudgeTest {
   }
 
   /**
-   * q: a later value may be hidden past the end of P, and of all that hide nothing from an offset
-   * on.
+   * Whether damage may hide a later value beyond the end of P, and of every replica that hides
+   * nothing from the offset on.
    */
   private static boolean mayHideLaterValue(View own, List<View> others, long offset) {
     return others.stream()
@@ -221,13 +221,14 @@ class KeyJudgeTest {
   }
 
   /**
-   * d: value@o on P, gone on Q, which covers o: lost-tombstone on P, inferred. q: if damage may
-   * hide the tombstone on P, or the value or what came after it on each such Q, undetermined.
+   * P has a value that is gone on Q, which covers its offset, so P has lost a tombstone. It is
+   * undetermined if damage may hide the tombstone on P, or the value or a later record on each such
+   * Q.
    *
-   * <p>And of g: a value is on P, a later one on another replica within P's log, and that one is
-   * gone on a third that covers it: both have lost its tombstone.
+   * <p>Another replica may also have a later value within P's log. If that value is gone on a third
+   * replica that covers it, both have lost its tombstone.
    */
-  private static KeyCase rowD(View own, List<View> others) {
+  private static KeyCase keyGoneElsewhere(View own, List<View> others) {
     List<Long> values = new ArrayList<>(List.of(own.offset()));
     for (View other : others) {
       if (other.isValue() && other.offset() > own.offset() && own.covers(other.offset())) {
@@ -252,15 +253,15 @@ class KeyJudgeTest {
   }
 
   /**
-   * e: as c or d, but t, or every candidate, lies at or past P's log end: while every replica past
-   * t that could lead still has t, P is only behind, healthy; once one lacks it, at risk; once none
-   * has it, latent. A later value without a tombstone comes with the catching up.
+   * The tombstone lies at or beyond P's log end. P is only behind while every possible leader that
+   * covers the tombstone still has it. A later value without a tombstone comes with the catching
+   * up.
    */
-  private static KeyCase rowE(View own, List<View> others, List<View> all) {
+  private static KeyCase tombstoneNotFetched(View own, List<View> others, List<View> all) {
     View latest = latest(own, others);
     if (latest.isValue()) {
       boolean isGone = others.stream().anyMatch(other -> isGone(latest.offset(), other));
-      return isGone ? rowD(own, others) : null;
+      return isGone ? keyGoneElsewhere(own, others) : null;
     }
     boolean oneLacksIt =
         others.stream()
@@ -289,11 +290,11 @@ class KeyJudgeTest {
   }
 
   /**
-   * g: value@o2 on P; on Q a value older than o2, o2 within Q's log; no replica shows the key
-   * deleted after o2: unexplained-loss on Q. If the value is gone on a third replica, both have
-   * lost its tombstone instead (see d). q: if damage on Q may hide o2, undetermined.
+   * A replica has an older value, covers the later one, and no replica shows that the key was
+   * deleted: an unexplained loss. If the later value is gone on a third replica, {@link
+   * #keyGoneElsewhere} applies instead. It is undetermined if damage may hide the later value.
    */
-  private static KeyCase rowG(View own, List<View> others) {
+  private static KeyCase olderValue(View own, List<View> others) {
     View latest = latest(own, others);
     if (latest == null || !latest.isValue()) {
       return null;
