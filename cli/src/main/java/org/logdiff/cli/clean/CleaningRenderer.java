@@ -268,11 +268,11 @@ public final class CleaningRenderer {
     String from =
         switch (range.dirtyFrom()) {
           case CHECKPOINT -> "the cleaner checkpoint";
-          case NO_CHECKPOINT -> "the log start offset, as there is no cleaner checkpoint";
+          case NO_CHECKPOINT -> "the log start offset, because there is no cleaner checkpoint";
           case CHECKPOINT_BELOW_LOG_START ->
-              "the log start offset, as the cleaner checkpoint is below it";
+              "the log start offset, because the cleaner checkpoint is below it";
           case CHECKPOINT_ABOVE_LOG_END ->
-              "the log start offset, as the cleaner checkpoint is beyond the log end";
+              "the log start offset, because the cleaner checkpoint is beyond the log end";
         };
     String stop =
         switch (range.stop()) {
@@ -287,7 +287,7 @@ public final class CleaningRenderer {
           case MIN_COMPACTION_LAG -> "later segments are younger than min.compaction.lag.ms";
         };
     page.paragraph(
-        INDENT, "The log is dirty from offset " + range.firstDirtyOffset() + ": " + from + ".");
+        INDENT, "The log is dirty from offset " + range.firstDirtyOffset() + ", " + from + ".");
     page.paragraph(
         INDENT, "Compaction stops at offset " + range.firstUncleanableOffset() + ": " + stop + ".");
   }

@@ -53,10 +53,10 @@ final class FiguresSection {
     page.blank();
     page.paragraph(
         INDENT,
-        "A transaction counts once for each of its partitions. Median, p99 and the share of time for which the last stable offset was held run from the first record's timestamp (the producer's clock, unless the topic has LogAppendTime) to the marker's (the broker's clock)."
+        "A transaction counts once for each of its partitions. Its duration runs from the timestamp of its first record to that of its marker. The broker sets the marker's timestamp. The producer sets the record's, unless the topic has LogAppendTime. Median and p99 are such durations, and held is the share of time for which the last stable offset was held back."
             + (untimed == 0
                 ? ""
-                : " They leave out "
+                : " These figures leave out "
                     + Phrases.count(untimed, "transaction", "transactions")
                     + " whose timestamps the application has set.")
             + " Lag is in offsets.");

@@ -176,7 +176,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
     }
     if (!all.isEmpty() && all.get(0).groups() == null) {
       page.paragraph(
-          INDENT, "Which groups wait is not known, since __consumer_offsets was not read.");
+          INDENT, "__consumer_offsets was not read, so it is not known which groups wait.");
     }
   }
 

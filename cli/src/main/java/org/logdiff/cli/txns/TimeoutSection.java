@@ -17,7 +17,7 @@ final class TimeoutSection {
   private static final int INDENT = 2;
 
   private static final String CONSEQUENCE =
-      "If a Flink sink wrote such a transaction and its checkpoint had completed, the records are lost to read_committed consumers, because Flink does not write them again.";
+      "If a Flink sink wrote such a transaction, check whether its checkpoint had completed. If it had, Flink does not write the records again, so they are lost to read_committed consumers.";
 
   private final Page page;
   private final boolean isFetched;

@@ -71,7 +71,7 @@ final class TransactionRemarks {
       case EMPTY_CONTROL_BATCH ->
           "this replica lacks the transaction marker at offset "
               + offset
-              + ". It has only the empty control batch that compaction left of it, which ends no transaction";
+              + ". Compaction has left only an empty control batch of that marker, and such a batch ends no transaction";
       case EPOCH_RAISED ->
           "the producer epoch rises at offset "
               + offset

@@ -375,7 +375,7 @@ public final class CleanerObstacles {
                     Figures.setting(buffer),
                     pass.cleanedTo(),
                     range.firstUncleanableOffset()),
-            "Further passes follow only while the rest is dirty enough, and each rewrites the whole log up to there.",
+            "Another pass follows only if the rest is dirty enough. Each pass rewrites the log from its start up to the offset at which that pass ends.",
             buffer)
         .at(pass.cleanedTo());
   }

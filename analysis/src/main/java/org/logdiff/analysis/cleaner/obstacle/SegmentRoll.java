@@ -33,9 +33,9 @@ public record SegmentRoll(ConfigValue age, ConfigValue size) {
         + Figures.setting(size)
         + (rollMs.isEmpty()
             ? ""
-            : ", or by "
+            : ". Because of "
                 + Figures.setting(age)
-                + " with the first record stamped after "
+                + ", it also rolls at the first record with a timestamp after "
                 + UtcTime.of(rollMs.getAsLong()))
         + ".";
   }

@@ -147,14 +147,14 @@ public final class AnswerWords {
                         value.map(this::valueInWords).orElse("no value"), any -> new ArrayList<>())
                     .add(broker));
     answer.advise(
-        "Compare the replicas, to learn whether one is only behind or is wrong, and for the plan:",
+        "Compare the replicas. That shows whether one is only behind or is wrong, and gives the plan:",
         Command.comparison().and(partitionOption()));
-    return "What consumers get for this key depends on the leader, because the replicas of %s differ: %s."
+    return "What consumers get for this key depends on the leader, because the replicas of %s differ. Consumers get %s."
         .formatted(
             Shown.partition(subject.partition()),
             brokers.entrySet().stream()
                 .map(each -> each.getKey() + " on " + Words.and(each.getValue()))
-                .collect(Collectors.joining("; ")));
+                .collect(Collectors.joining(", and ")));
   }
 
   /** Replicas can have different values at one offset. */

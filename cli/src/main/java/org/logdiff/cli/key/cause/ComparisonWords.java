@@ -266,9 +266,9 @@ public final class ComparisonWords {
     if (!wrong.isEmpty()) {
       List<String> correct = partition.correctNames();
       answer.detail(
-          "By the comparison of "
+          "The comparison of "
               + Shown.partition(history.partition())
-              + ", "
+              + " shows that "
               + are(wrong)
               + " wrong"
               + (correct.isEmpty() ? "" : ", and " + are(correct) + " correct")

@@ -60,8 +60,8 @@ public final class EffectLines {
     Effect.Seen seen = effect.seen();
     if (seen == null || !OF_KEY.contains(seen.kind()) || seen.elsewhere() != null) {
       return when
-          + (level == null ? "" : ", with " + level)
-          + ": "
+          + (level == null ? "" : (effect.replica() == null ? ", if" : " and") + " consumers use ")
+          + (level == null ? ": " : level + ", ")
           + (seen != null && (seen.elsewhere() != null || seen.kind() == Effect.Kind.RECORD_HIDDEN)
               ? "it "
               : "")
