@@ -141,6 +141,24 @@ class LostRangeTest {
   }
 
   @Test
+  void aLostRangeIsNoRivalOfAnAbortIfTheMarkerIsMissingAnyway() {
+    ComparisonReport report =
+        new WrittenCase(
+                """
+                history: replicas 2 | a=1 b=1 | roll | i=1 j=1 k=1 | p1: begin a=2 b=2 | kill 2
+                history: p1: abort | i=- j=- k=- | g=1 | roll | g=2 | clean | back 2
+                history: p1: begin x=1 commit | roll | g=3 | clean
+                """)
+            .compare();
+    assertEquals(
+        List.of("lost-abort-marker on kafka2"),
+        report.partitions().get(0).findings().stream()
+            .filter(each -> each.kind().id().endsWith("marker"))
+            .map(each -> each.kind().id() + " on " + each.replica())
+            .toList());
+  }
+
+  @Test
   void thePlanForAMissingSegmentGoesOnOnceTheFaultIsConfirmed() {
     List<Action> actions = Comparison.resultOf(compare(VALUES, "g=1 | lacks 3 1")).plan().actions();
 

@@ -23,7 +23,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * range after the data explains several missing values.
  *
  * <p><b>Ruled out</b> if only the transaction's values are missing, as after an ABORT, or if the
- * loss of that range is ruled out.
+ * loss of that range is ruled out. A replica that certainly lacks the marker needs a fault under
+ * both outcomes, so a range that others have lost would be a second one.
  *
  * <pre>
  * history: replicas 2 | p1: protocol 1 | j=1 k=1 | roll | b=1 | p1: begin j=2 k=2 | x=1
@@ -71,7 +72,7 @@ record RangeLostByOthers(OutcomeEvidence evidence) implements OutcomeRule.Object
     for (int i = parts.size() - 1; i >= 0; i--) {
       TransactionPart part = parts.get(i);
       if (beginnings.contains(List.of(part.producerId(), part.nextOffset()))
-          || isLost(part, losses)
+          || (!evidence.isCertainlyLost(part) && isLost(part, losses))
           || isFollowedByLostRange(part)) {
         beginnings.add(List.of(part.producerId(), part.firstOffset()));
         lost.add(part);
