@@ -22,8 +22,10 @@ enum Tar {
   private static final Path CHAPTER = Path.of("docs/03-evidence.md");
   private static final String ALL_PARTITIONS = "[!_]*/ _[!_]*/";
   private static final Pattern MISSED =
-      Pattern.compile(
-          "(?m)^tar: \\S+(?<!\\.deleted|\\.cleaned|\\.tmp): .*(removed|shrank|No such file)");
+      Pattern.compile("(?m)^tar: \\S+(?<!\\.deleted|\\.cleaned|\\.tmp): .*(removed|No such file)");
+
+  /** After a sparse file has shrunk, GNU tar's archive can be unreadable from that file on. */
+  private static final Pattern SHRANK = Pattern.compile("(?m)^tar: \\S+: File shrank");
 
   private static final Pattern STOPPED = Pattern.compile("(?m)^tar: .*(short read|No such file)");
 
@@ -74,7 +76,11 @@ enum Tar {
                 "C"));
     Process process = bash.start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
+    int status = process.waitFor();
+    if (SHRANK.matcher(said).find()) {
+      return false;
+    }
+    if (status != 0) {
       if (this == BUSYBOX && STOPPED.matcher(said).find()) {
         return false;
       }
