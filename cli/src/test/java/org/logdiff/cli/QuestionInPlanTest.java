@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -300,6 +301,25 @@ class QuestionInPlanTest {
     assertFalse(
         types(actions(run("compare", "--no-unclean-election", "--topic", "foo", "--json", "-")))
             .contains("decide"));
+  }
+
+  @Test
+  void aDisputeThatTheCopyMayExplainSaysHowSureItIs() throws IOException {
+    Sample copy = Samples.named("lost-tombstone-magic1-gzip").copyTo(folder.resolve("copy"));
+    Path whole = copy.brokers().get(0);
+    Path other = copy.brokers().get(2);
+    try (Stream<Path> files = Files.list(other.resolve("foo-0"))) {
+      for (Path file : files.toList()) {
+        if (file.getFileName().toString().startsWith("00000000000000000005.")) {
+          Files.delete(file);
+        }
+      }
+    }
+
+    String screen = run(List.of(whole.toString(), other.toString(), "--partition", "foo-0"));
+
+    assertTrue(screen.contains("has 1 extra key"), screen);
+    assertTrue(screen.contains("How sure: the copy alone does not prove a fault"), screen);
   }
 
   private String withEligible(String elr) throws IOException {

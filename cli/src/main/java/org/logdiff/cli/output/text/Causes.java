@@ -403,7 +403,7 @@ public final class Causes {
             && findings.stream().anyMatch(each -> MissedKinds.choice(each.finding()).isPresent());
     return account.filter(own -> !own.isProven() || isOnlyKindOpen).isPresent()
             && partitionsWithoutCause().isEmpty()
-        ? assumptionsOfCorrect()
+        ? joined(Stream.of(assumptionsOfCorrect(), assumedCrash(), assumedCopy()))
         : certainty();
   }
 
@@ -460,9 +460,11 @@ public final class Causes {
 
   /** The {@link #certainty}, if the files fit more than one cause or "correct" is not proven. */
   private Optional<String> doubt() {
-    return Stream.of(openCause(), assumptionsOfCorrect(), assumedCrash(), assumedCopy())
-        .flatMap(Optional::stream)
-        .reduce((first, second) -> first + "; " + second);
+    return joined(Stream.of(openCause(), assumptionsOfCorrect(), assumedCrash(), assumedCopy()));
+  }
+
+  private static Optional<String> joined(Stream<Optional<String>> clauses) {
+    return clauses.flatMap(Optional::stream).reduce((first, second) -> first + "; " + second);
   }
 
   private Optional<String> assumedCopy() {
