@@ -77,15 +77,15 @@ class ApplicationsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "carts-items-changelog-0, have the Streams application carts-* restore its stores",
-    "_schemas-0, restart the Schema Registry instances that use _schemas"
+    "carts-items-changelog-0, Have the Streams application carts-* restore its stores",
+    "_schemas-0, Restart the Schema Registry instances that use _schemas"
   })
   void withoutTheMetadataLogTheStepStatesItsCondition(String partition, String title)
       throws IOException {
     copy("lost-tombstone", "foo-0", partition);
     assertHas(
         run(TestConsole.pipe(), cluster, STATEMENTS),
-        "If a wrong replica has been the leader, " + title + ".");
+        title + ".\n     Do this only if a wrong replica has been the leader.");
     String undecided = run(TestConsole.pipe(), cluster);
     assertEquals(undecided.contains("--cannot-answer"), !undecided.contains(title), undecided);
   }

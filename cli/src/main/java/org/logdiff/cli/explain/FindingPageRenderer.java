@@ -52,7 +52,8 @@ public final class FindingPageRenderer {
     page.heading(
         0,
         Style.FAINT,
-        "For your own steps, with checks and commands, add --plan to the report's command.");
+        "For your own steps, with checks and commands, "
+            + (page.isAtPrompt() ? "run 'diff --plan'." : "add --plan to the report's command."));
   }
 
   private void blocks(Node parent, int indent, Page page) throws IOException {

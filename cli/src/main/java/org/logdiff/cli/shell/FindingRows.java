@@ -15,7 +15,7 @@ import org.logdiff.cli.output.text.Page;
  */
 final class FindingRows {
   private static final int GAP_COLUMNS = 2;
-  private static final String NUMBER = "%5d  ";
+  private static final String NUMBER = "%5s  ";
   private static final int NUMBER_COLUMNS = NUMBER.formatted(0).length();
 
   /** Room for the offset, with which a subject begins. */
@@ -27,10 +27,11 @@ final class FindingRows {
   private final int roomColumns;
 
   /**
+   * @param number empty for a key that has no finding of its own
    * @param partition empty if only one was compared
    * @param subject what distinguishes the finding from the others of its kind
    */
-  record Row(int number, String partition, String kind, String subject) {}
+  record Row(String number, String partition, String kind, String subject) {}
 
   FindingRows(Page page, int lineColumns) {
     this.page = page;

@@ -210,7 +210,10 @@ final class FindingsCommand extends ShowingCommand {
       if (hasAllWords(each, subject, finding)) {
         rows.add(
             new FindingRows.Row(
-                each.number(), hasSeveralPartitions ? each.partition() : "", kind, subject));
+                Integer.toString(each.number()),
+                hasSeveralPartitions ? each.partition() : "",
+                kind,
+                subject));
       }
       for (FurtherKeys.Member member :
           most == Integer.MAX_VALUE ? FurtherKeys.of(finding) : List.<FurtherKeys.Member>of()) {
@@ -231,7 +234,10 @@ final class FindingsCommand extends ShowingCommand {
         if (hasAllWords(each, other, ofKey)) {
           rows.add(
               new FindingRows.Row(
-                  each.number(), hasSeveralPartitions ? each.partition() : "", kind, other));
+                  "",
+                  hasSeveralPartitions ? each.partition() : "",
+                  kind + " like " + each.number(),
+                  other));
         }
       }
     }
@@ -258,7 +264,7 @@ final class FindingsCommand extends ShowingCommand {
                   ? "'findings KEY' searches them too."
                   : printed >= MOST_ROWS && !session().isRedirected()
                       ? "'findings > FILE' lists all of them."
-                      : "Such keys share the number of one finding, and 'key KEY' or 'goto OFFSET' shows each."));
+                      : "Such keys have no number; 'key KEY' or 'goto OFFSET' shows each."));
     }
     return printed;
   }

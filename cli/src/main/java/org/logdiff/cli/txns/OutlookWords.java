@@ -39,7 +39,19 @@ final class OutlookWords {
                 + Times.readable(outlook.sinceMs())
                 + (outlook.isCurrent() ? "" : " or earlier"))
         + (ageMs == null || ageMs < 1000 ? "" : " (for at least " + Times.span(ageMs) + ")")
-        + ".";
+        + "."
+        + earlierTimestamp(outlook);
+  }
+
+  /** Only a broker's clock proves an age, but the other views show the record's own timestamp. */
+  private static String earlierTimestamp(Outlook outlook) {
+    long firstMs = outlook.data().first().timestampMs();
+    return outlook.isCurrent()
+            || outlook.sinceMs() == null
+            || firstMs < 0
+            || firstMs > outlook.sinceMs() - 1000
+        ? ""
+        : " The producer has dated its first batch " + Times.readable(firstMs) + ".";
   }
 
   /** Whether waiting helps, and why. */

@@ -23,8 +23,8 @@ class FindingRowsTest {
             "  lost-tombstone:",
             "    2  checkout-carts-items-changelog-12  offset 471100, sha256:c4f39ab8"),
         lines(
-            new Row(1, partition, "lost-abort-marker", "at 5, p1001"),
-            new Row(2, partition, "lost-tombstone", "offset 471100, sha256:c4f39ab8")));
+            new Row("1", partition, "lost-abort-marker", "at 5, p1001"),
+            new Row("2", partition, "lost-tombstone", "offset 471100, sha256:c4f39ab8")));
   }
 
   @Test
@@ -33,7 +33,7 @@ class FindingRowsTest {
       for (String key : List.of("k", "k".repeat(90), "鍵".repeat(40))) {
         String partition = "t".repeat(topicLength) + "-12";
         List<String> lines =
-            lines(new Row(1, partition, "lost-tombstone", "offset 9876543210, " + key));
+            lines(new Row("1", partition, "lost-tombstone", "offset 9876543210, " + key));
         String row = lines.get(lines.size() - 1);
         assertTrue(row.matches(" +1  t.*-12  .*offset 9876543210, .+"), row);
         assertTrue(Printable.columns(row) <= 80, row);

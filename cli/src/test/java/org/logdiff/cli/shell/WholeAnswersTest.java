@@ -155,6 +155,25 @@ class WholeAnswersTest {
   }
 
   @Test
+  void eachNumberStandsInOneRow() {
+    String said = run("findings --all");
+    List<String> numbers =
+        said.lines()
+            .filter(line -> line.matches(" +\\d+  .*"))
+            .map(line -> line.strip().split(" ", -1)[0])
+            .toList();
+    assertEquals(numbers.stream().distinct().toList(), numbers, said);
+    says(said, " like 1 ");
+  }
+
+  @Test
+  void hintsNameTheCommandsOfTheShell() {
+    String said = run("diff -p foo-0 --verbose");
+    says(said, "Background: 'explain ");
+    assertFalse(said.contains("Background: logdiff") || said.contains("--known"), said);
+  }
+
+  @Test
   void aHiddenKeyIsFoundAndStaysHidden() {
     String said = run("findings key-" + (differing.get(differing.size() - 1) + 1));
     assertFalse(said.contains("No finding has") || said.contains("key-"), said);

@@ -79,6 +79,47 @@ final class AdviceBuilder {
     return inShort(text, title + ".");
   }
 
+  /**
+   * In one line, the title ends before this separator, if it has one. The rest stands below that
+   * line as a sentence.
+   *
+   * @param lead the first words of that sentence; can be empty
+   */
+  AdviceBuilder brokenAt(String separator, String lead) {
+    String text = shortTitle == null ? title : shortTitle.text();
+    int at = text.indexOf(separator);
+    return at < 0
+        ? this
+        : shortened(text.substring(0, at), lead + text.substring(at + separator.length()));
+  }
+
+  /**
+   * In one line, a title that begins with "If" or "Unless" has its condition below it. That is not
+   * for a step that destroys data.
+   *
+   * @param verb with which the main clause begins
+   */
+  AdviceBuilder withConditionBelow(String verb) {
+    String text = shortTitle == null ? title : shortTitle.text();
+    int at = text.indexOf(", " + verb);
+    return at < 0
+        ? this
+        : shortened(
+            text.substring(at + 2),
+            text.substring(0, at)
+                .replaceFirst("^If", "Do this only if")
+                .replaceFirst("^Unless", "Skip this step if"));
+  }
+
+  private AdviceBuilder shortened(String text, String sentence) {
+    return inShort(
+        capital(text), capital(sentence) + ". " + (shortTitle == null ? "" : shortTitle.caution()));
+  }
+
+  private static String capital(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+
   /** Says how the saved content is put back. */
   AdviceBuilder toUndo(String text, Command... commands) {
     say(text, commands);

@@ -21,6 +21,7 @@ record AlteredRecordWords(Subject subject) {
                                 + Subject.together(subject.targets().get(0).outdated()),
                             "")
                         : ""))
+            .brokenAt(", and ", "Then ")
             .say(
                 subject.checks(Precondition.COPIES_SAVED)
                     + " Then export the records from each replica. A rebuilt replica has copied its leader's damage, so a majority is no proof.",

@@ -180,9 +180,9 @@ record ApplicationWords(Subject subject) {
     return new AdviceBuilder(
             "If consumers of " + subject.topics() + " were stuck, refill their stores")
         .say(
-            "This concerns only read_committed consumers that were stuck in "
+            "Only read_committed consumers that were stuck in "
                 + subject.partitions()
-                + " for longer than delete.retention.ms. They have missed tombstones.")
+                + " for longer than delete.retention.ms have missed tombstones.")
         .say(
             subject.checks(Precondition.COMPARISON_CLEAN)
                 + " Then have them read from the start into an empty store. Keep the old store until the new one is checked.")
@@ -192,6 +192,7 @@ record ApplicationWords(Subject subject) {
   private Advice resentKeys() {
     return new AdviceBuilder(
             "If consumers have stored wrong data, have the producer send the saved keys again")
+        .withConditionBelow("have")
         .say(
             "Consumers may have read a wrong replica of "
                 + subject.partitions()
@@ -243,6 +244,9 @@ record ApplicationWords(Subject subject) {
                         ? "If a wrong replica has been read, "
                         : "If a wrong replica has been the leader, ")
                     + PlanWords.asClause(title))
+        .withConditionBelow(PlanWords.asClause(title))
+        .brokenAt(", once ", "Wait until ")
+        .brokenAt(" before you ", "Do that before you ")
         .say(cause + why)
         .say(subject.checks(Precondition.COMPARISON_CLEAN));
   }

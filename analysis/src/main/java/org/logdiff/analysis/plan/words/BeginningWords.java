@@ -44,13 +44,14 @@ record BeginningWords(Subject subject) {
     boolean onlyAsks = unrecorded == subject.targets().size();
     AdviceBuilder advice =
         new AdviceBuilder(
-            onlyAsks
-                ? "Find out whether the retention of "
-                    + subject.topics()
-                    + " was raised. If so, the records had expired, and this finding needs no other step"
-                : "Confirm on the brokers that the beginning of "
-                    + subject.partitions()
-                    + " is missing");
+                onlyAsks
+                    ? "Find out whether the retention of "
+                        + subject.topics()
+                        + " was raised. If so, the records had expired, and this finding needs no other step"
+                    : "Confirm on the brokers that the beginning of "
+                        + subject.partitions()
+                        + " is missing")
+            .brokenAt(". ", "");
     advice.sayIf(
         unrecorded > 0,
         "The controllers' metadata log has the recent changes of a topic's settings, so compare with --bootstrap-controller, or with a controller's log dir and a broker's properties file (--config). For older changes, for the brokers' properties files and on ZooKeeper, ask those who manage the topic. If a lasting retention.ms or retention.bytes was raised, or delete was taken out of cleanup.policy, mute the finding with --known. Otherwise the missing beginning is confirmed.");
@@ -76,6 +77,7 @@ record BeginningWords(Subject subject) {
                   + ", export them"
                   + subject.one(" from " + holders, "")
                   + " before the leader changes (logdiff export)")
+          .withConditionBelow("export")
           .say(
               "No replica needs a repair. Read the records from " + holders + ".",
               subject.targets().stream().map(this::exportOf).toList())
@@ -138,6 +140,7 @@ record BeginningWords(Subject subject) {
                     + subject.broker()
                     + " lacks, finish the purge"
                     + subject.reservation())
+            .headed("If nobody wants those records, finish the purge")
             .say(subject.checks(Precondition.values()), TOOLS.describe(subject.topicNames()));
     if (!starts.isEmpty()) {
       advice.say(

@@ -79,7 +79,7 @@ record ClusterWords(Subject subject) {
                   .sayIf(
                       subject.has(Provision.LOOK_FOR_MORE_REPLICAS),
                       "There may be more replicas than were compared. If kafka-topics.sh --describe shows one, compare again with it before you go on, because it may be correct.")
-                  .toUndo(SaveWords.PUT_BACK_FROM_COPY)
+                  .toUndo(new SaveWords(subject).putBackFromCopy())
                   .build();
       case SAVE_DISPUTED_VALUES -> new KeyRepairWords(subject).save();
       case DECIDE_KEYS -> new KeyRepairWords(subject).decide();
@@ -183,7 +183,7 @@ record ClusterWords(Subject subject) {
         .say(
             subject.has(FETCH_FROM_CLUSTER)
                 ? "When all replicas are in the ISR, compare again."
-                : "When all replicas are in the ISR, take new copies, and compare those."
+                : "When all replicas are in the ISR, compare new copies."
                     + (addsUnseen ? " " + unseen.placeholder() : ""),
             accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
         .ifFails(
@@ -211,7 +211,7 @@ record ClusterWords(Subject subject) {
             fromCluster("logdiff collect --whole")
                 .andPartitions(subject.directories())
                 .and("--to " + BrokerFiles.newFolder("fetched")))
-        .toUndo(SaveWords.PUT_BACK_FROM_COPY)
+        .toUndo(new SaveWords(subject).putBackFromCopy())
         .build();
   }
 
@@ -424,6 +424,8 @@ record ClusterWords(Subject subject) {
                             + (truncates
                                 ? "; a follower deletes the records that the leader lacks"
                                 : ""))
+            .brokenAt(", and only ", "Only ")
+            .brokenAt("; ", "")
             .say(
                 "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
                 BrokerFiles.SIMULATE_START)

@@ -32,11 +32,12 @@ record ContradictionWords(Subject subject) {
             .toList();
     AdviceBuilder advice =
         new AdviceBuilder(
-            violated.size() == 1
-                ? title(violated.get(0))
-                : "Find out which of the contradicting files of "
-                    + subject.broker()
-                    + " are wrong");
+                violated.size() == 1
+                    ? title(violated.get(0))
+                    : "Find out which of the contradicting files of "
+                        + subject.broker()
+                        + " are wrong")
+            .brokenAt(", before ", "Do that before ");
     violated.forEach(invariant -> advice.say(instruction(invariant)));
     return advice
         .sayIf(
@@ -50,9 +51,8 @@ record ContradictionWords(Subject subject) {
     String partitions = subject.partitions();
     return switch (invariant) {
       case LEADER_EPOCHS, KNOWN_TOPICS ->
-          "Find out whether the metadata log is older than the partitions, before "
-              + broker
-              + " starts";
+          "Find out whether the metadata log is older than the partitions, before you start "
+              + broker;
       case LOG_START -> "Restore the log start offset of " + partitions + " on " + broker;
       case ASSIGNMENT -> "Move " + partitions + " back to the assigned broker";
       case DISTINCT_FILES -> "Mount the right disk on " + broker + ", and move nothing";
@@ -94,6 +94,7 @@ record ContradictionWords(Subject subject) {
             "Restore the missing segment of "
                 + subject.partitions()
                 + " from a backup, or accept its loss")
+        .brokenAt(", or ", "Otherwise ")
         .say(
             "See first whether the brokers have the files, and only the copies lack them. If a backup has the segment, put it back with its indexes on every replica, each while its broker is stopped. A rebuild from another replica does not help.")
         .say(
@@ -113,6 +114,7 @@ record ContradictionWords(Subject subject) {
                     .formatted(
                         offsets.size() == 1 ? "group" : "the groups",
                         Words.some(List.copyOf(offsets.keySet()), GROUPS_NAMED)))
+        .brokenAt(", and set ", "Then set ")
         .say(
             "Stop the groups' consumers. All brokers agree on a group's coordinator only if each of them was restarted after __consumer_offsets had got more partitions.")
         .say(

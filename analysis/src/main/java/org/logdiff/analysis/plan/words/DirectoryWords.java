@@ -23,18 +23,20 @@ record DirectoryWords(Subject subject) {
     List<String> undecided =
         directories.undecidedDuplicates().stream().map(copies -> Words.or(shown(copies))).toList();
     AdviceBuilder advice =
-        subject.stopped(
-            older.isEmpty()
-                ? "Choose "
-                    + Words.some(undecided, 1)
-                    + " on "
-                    + subject.broker()
-                    + ", and move the other away"
-                : "Move "
-                    + Words.some(shown(older), NAMED)
-                    + " on "
-                    + subject.broker()
-                    + " away, and keep it: its records may be nowhere else");
+        subject
+            .stopped(
+                older.isEmpty()
+                    ? "Choose "
+                        + Words.some(undecided, 1)
+                        + " on "
+                        + subject.broker()
+                        + ", and move the other away"
+                    : "Move "
+                        + Words.some(shown(older), NAMED)
+                        + " on "
+                        + subject.broker()
+                        + " away, and keep it: its records may be nowhere else")
+            .brokenAt(": ", "");
     for (Path directory : older) {
       advice
           .say(
@@ -79,6 +81,7 @@ record DirectoryWords(Subject subject) {
                     + " on "
                     + subject.broker()
                     + " has the wrong topic id, and move it away")
+        .brokenAt(", and move it", "Then move that directory")
         .say(
             "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
         .build();

@@ -159,6 +159,7 @@ record FileWords(Subject subject) {
                           + subject.partitions()
                           + " on "
                           + broker)
+              .brokenAt(". ", "")
               .sayIf(
                   subject.has(Provision.SALVAGE_FOR_FOLLOWERS),
                   "The other given replicas of "
@@ -301,6 +302,7 @@ record FileWords(Subject subject) {
                     + (subject.has(CONSIDER_OTHER_REPLICAS)
                         ? ", or let another replica lead first"
                         : ""))
+            .brokenAt(", or ", "Or ")
             .say(
                 "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.")
             .sayIf(
@@ -342,6 +344,7 @@ record FileWords(Subject subject) {
                 + " on "
                 + subject.broker()
                 + " back")
+        .withConditionBelow("put")
         .say(
             "Take the suffix .deleted off their files.",
             subject.targets().stream()

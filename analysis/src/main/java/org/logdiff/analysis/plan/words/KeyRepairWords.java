@@ -36,9 +36,9 @@ record KeyRepairWords(Subject subject) {
                 + (saving.text().contains("--also-decided") ? "." : ", and add --also-decided."),
             saving)
         .say(
-            "Check that the file has a line for "
-                + (keys == 1 ? "the key" : "each of the " + keys + " keys")
-                + ", and that logdiff does not call it incomplete.")
+            "Check that the file has "
+                + (keys == 1 ? "the key" : "all " + keys + " keys")
+                + ", and is not reported as incomplete.")
         .build();
   }
 

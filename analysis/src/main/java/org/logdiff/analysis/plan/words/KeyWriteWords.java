@@ -60,9 +60,9 @@ record KeyWriteWords(Subject subject) {
     return writing(
         new AdviceBuilder("If consumers have stored " + title)
             .say(
-                "Skip this step only if no reader keeps a copy of "
+                "Skip this step only if no consumer or mirror, with or without a group, keeps a copy of "
                     + subject.partitions()
-                    + ", because a rebuild does not correct that. Mirrors and other readers without a group count too. "
+                    + ". "
                     + readers())
             .say(
                 streams.isEmpty()
@@ -94,15 +94,15 @@ record KeyWriteWords(Subject subject) {
                 Precondition.SAME_TOPIC_ID,
                 Precondition.ALL_REPLICAS_IN_ISR))
         .say(
-            "Produce each key's right value or tombstone. Producers can keep running, because keys that were written since are skipped. For a dry run, leave out --execute.",
+            "Produce each key's right value or tombstone. Producers can keep running: keys written since are skipped. For a dry run, leave out --execute.",
             new KeyRepairWords(subject)
                 .keysCommand(
                     true, subject.action().preconditions().contains(Precondition.KEYS_DECIDED)))
         .toUndo(
-            "Only if these records were wrong, undo them all. Keys that were written since stay as they are.",
+            "If these records were wrong, undo them. Keys written since are skipped.",
             new KeyRepairWords(subject).undoCommand())
         .risk(
-            "Consumers get new events, which nobody can take back. A tombstone deletes the key from their stores."
+            "Consumers get new events, which nobody can take back."
                 + (subject.has(Provision.RESTS_ON_STATEMENT)
                     ? " If your statement is false, this can delete keys that should exist."
                     : ""));

@@ -41,6 +41,7 @@ record NodeWords(Subject subject) {
                     + subject.broker()
                     + ", or else restore its meta.properties"
                 : "Restore meta.properties of " + subject.broker())
+        .brokenAt(", or else ", "Otherwise ")
         .sayIf(
             areOfSeveralNodes,
             "Its log dirs name different nodes. Look at the links and mounts with ls -l and findmnt. If one is another node's disk, change nothing on it and move no partition: mount the right disk, and skip the rest of this step.")
@@ -56,6 +57,7 @@ record NodeWords(Subject subject) {
                 + Words.and(settings())
                 + " back in the properties file and in every meta.properties of "
                 + subject.broker())
+        .brokenAt(" in the properties", "Do that in the properties")
         .say(
             "If this volume is mounted on the wrong host, mount it on its own node instead. A node's id cannot be changed: to move its partitions to another id, add a new broker and reassign them.")
         .risk(KEEP_DIRECTORIES);
@@ -64,6 +66,7 @@ record NodeWords(Subject subject) {
   Advice removeDirectoryId() {
     return subject
         .stopped("Remove the line directory.id from " + paths())
+        .headed("Let the copied log dir get a directory id of its own")
         .say(
             "That file was copied from another log dir. The node generates a new id for the directory when it starts. Leave the other lines, and the other log dir's file, as they are.")
         .build();

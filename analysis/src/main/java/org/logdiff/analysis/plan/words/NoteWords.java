@@ -17,8 +17,10 @@ record NoteWords(Subject subject) {
     return switch (note) {
       case MAKE_FILES_READABLE ->
           note(
-              "Make the unreadable files readable, and run logdiff again for the repair of "
-                  + partitions,
+              new AdviceBuilder(
+                      "Make the unreadable files readable, and run logdiff again for the repair of "
+                          + partitions)
+                  .brokenAt(", and ", "Then "),
               "The replica that could not be read may be the only correct one. Run logdiff as the user that runs Kafka, or copy the files from a failing disk with a tool such as ddrescue.",
               "If the disk is lost for good, run logdiff without that log dir.");
       case RUN_START -> new ReferralWords(subject).advice();
@@ -31,11 +33,15 @@ record NoteWords(Subject subject) {
               .build();
       case CHECK_BROKERS_ARE_DOWN ->
           note(
-              "Check that Kafka is down on these brokers; if it runs, this plan ends, so stop nothing",
+              new AdviceBuilder(
+                      "Check that Kafka is down on these brokers; if it runs, this plan ends, so stop nothing")
+                  .brokenAt("; ", ""),
               "No given metadata log ends with these brokers fenced. The logs of running brokers end at different offsets only because they were copied at different moments. Compare a running cluster with --bootstrap-server. If only some brokers are down, run logdiff start on their log dirs with that option.");
       case ASK_CONTROLLERS ->
           note(
-              "On KRaft, repeat this command with all controllers in --bootstrap-controller HOST:PORT,HOST:PORT, and follow that answer",
+              new AdviceBuilder(
+                      "On KRaft, repeat this command with all controllers in --bootstrap-controller HOST:PORT,HOST:PORT, and follow that answer")
+                  .brokenAt(" in --", "Name them in --"),
               "A leader that stops often keeps a last batch that was never acknowledged. The metadata log shows whether the election was clean, and the truncation then loses no committed record. Go on here only if you cannot reach a controller.");
       case SIMULATE_ALL_STARTS ->
           new AdviceBuilder(
@@ -77,6 +83,7 @@ record NoteWords(Subject subject) {
                       + " are still wanted, raise the retention before "
                       + broker
                       + " checks it")
+              .withConditionBelow("raise")
               .say(
                   "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller. This shows what is set now.",
                   KafkaTools.WITH_VARIABLES.describeConfig(subject.topicNames()))
@@ -248,7 +255,10 @@ record NoteWords(Subject subject) {
   }
 
   private static Advice note(String title, String... sentences) {
-    AdviceBuilder advice = new AdviceBuilder(title);
+    return note(new AdviceBuilder(title), sentences);
+  }
+
+  private static Advice note(AdviceBuilder advice, String... sentences) {
     List.of(sentences).forEach(advice::say);
     return advice.build();
   }

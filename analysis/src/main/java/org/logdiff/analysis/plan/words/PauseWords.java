@@ -27,7 +27,7 @@ record PauseWords(Subject subject) {
     if (subject.has(PAUSE_AT_ONCE)) {
       return pauseBeforeLoss();
     }
-    boolean hasLags = partitions().stream().anyMatch(each -> !each.lagsBeforePause().isEmpty());
+
     return new AdviceBuilder("Pause compaction of " + subject.topics())
         .sayIf(
             subject.has(Provision.PAUSE_FOR_DAMAGE),
@@ -41,10 +41,7 @@ record PauseWords(Subject subject) {
                     ? " Leave out a topic that is not compacted, or that is paused already, here and when you resume compaction."
                     : ""),
             TOOLS.describeConfig(subject.topicNames()))
-        .say(
-            "Pause compaction."
-                + (hasLags ? " The last digits hold the present lags, for the undo." : ""),
-            byLags(partitions(), TOOLS::pauseCompaction))
+        .say("Pause compaction.", byLags(partitions(), TOOLS::pauseCompaction))
         .risk("The logs grow while compaction is paused.");
   }
 

@@ -69,12 +69,13 @@ public final class PlanOutline {
         String title =
             new RebuildTitle(new Subject(joined.actions().get(0), joined.actions(), true))
                 .inShort(Subject.together(brokers));
+        String numbers = (i + 1) + "-" + (i + rebuilds.size());
+        String head = SaveWords.lead(joined, true) + title;
+        String whole = head + ", one broker at a time";
         lines.add(
-            new Line(
-                SaveWords.lead(joined, true) + title + ", one broker at a time",
-                "",
-                joined,
-                (i + 1) + "-" + (i + rebuilds.size())));
+            whole.length() + numbers.length() - 1 <= LINE_CHARACTERS
+                ? new Line(whole, "", joined, numbers)
+                : new Line(head, "Rebuild one broker at a time.", joined, numbers));
       } else {
         lines.add(line(steps.get(i), Integer.toString(i + 1)));
       }

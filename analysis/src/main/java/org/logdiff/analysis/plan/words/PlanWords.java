@@ -101,7 +101,9 @@ public final class PlanWords {
     } else if (stop.isHarmless() && subject.isOfStoppedBroker()) {
       warned =
           advice.inserting(
-              place, new Advice.Instruction(stop.warning(), List.of()).asContingency());
+              place,
+              new Advice.Instruction(stop.ifStillRunning(subject.broker()), List.of())
+                  .asContingency());
     } else {
       warned = advice.beginning(place, stop.warning());
     }

@@ -22,6 +22,17 @@ final class PreconditionWords {
         : "For " + subject.partitions(hasIt) + ", check that " + clause + ".";
   }
 
+  /** Three checks are one sentence, unless a comma or a semicolon would blur their boundaries. */
+  static String of(List<Precondition> preconditions, Subject subject) {
+    List<String> sentences = preconditions.stream().map(each -> of(each, subject)).toList();
+    if (sentences.size() != 3
+        || !sentences.stream().allMatch(each -> each.matches("Check that [^,;]*"))) {
+      return String.join(" ", sentences);
+    }
+    return "Check that %s, %s, and %s."
+        .formatted(preconditions.stream().map(each -> clause(each, subject)).toArray());
+  }
+
   static String clause(Precondition precondition, Subject subject) {
     String broker = subject.broker();
     return switch (precondition) {

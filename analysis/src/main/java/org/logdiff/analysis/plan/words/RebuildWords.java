@@ -446,7 +446,7 @@ record RebuildWords(Subject subject) {
     return beforeRebuild(advice)
         .say(subject.checks(SAME_TOPIC_ID, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
-            subject.isOfStoppedBroker()
+            subject.isOfStoppedBroker() && isStopHarmless()
                 ? subject.checks(BROKER_STOPPED)
                 : "Stop "
                     + broker
@@ -454,9 +454,6 @@ record RebuildWords(Subject subject) {
                     + subject.checks(BROKER_STOPPED)
                     + " The leader must still be the same.")
         .asking(STOP)
-        .ifFails(
-            subject.isOfStoppedBroker(),
-            "If you had to stop " + broker + ", check the leader again.")
         .say(
             "On its host, simulate its start, and check that it finds nothing outside "
                 + subject.partitions()
@@ -484,8 +481,14 @@ record RebuildWords(Subject subject) {
         .say("Start " + broker + ", and wait until it is back in the ISR." + bytes())
         .asking(START, WAIT_UNTIL_IN_ISR)
         .risk(
-            "There is one replica fewer meanwhile. The leader's faults are copied too."
+            (subject.isOfStoppedBroker() ? "" : "There is one replica fewer meanwhile. ")
+                + "The leader's faults are copied too."
                 + ifStatementIsFalse());
+  }
+
+  /** The check of such a stop stands below the last step, and includes that of the leader. */
+  private boolean isStopHarmless() {
+    return subject.action().stop().map(StopWords::new).filter(StopWords::isHarmless).isPresent();
   }
 
   /** Adds the commands for the choice that Kafka's own truncation would have made. */
@@ -573,9 +576,7 @@ record RebuildWords(Subject subject) {
 
   private String bytes() {
     OptionalLong bytes = subject.action().bytesToCopy();
-    return bytes.orElse(0) == 0
-        ? ""
-        : " The broker copies about " + Figures.bytes(bytes.getAsLong()) + ".";
+    return bytes.orElse(0) == 0 ? "" : " It copies about " + Figures.bytes(bytes.getAsLong()) + ".";
   }
 
   String title() {

@@ -17,6 +17,9 @@ record ReferralWords(Subject subject) {
     return new AdviceBuilder(
             "For the other partitions, run logdiff check without -p and -t before the next start of "
                 + broker)
+        .inShort(
+            "Run logdiff check without -p and -t, for the other partitions",
+            "Do that before the next start of " + broker + ".")
         .say(
             "Some findings are about directories of partitions that you did not select. That run prints their steps.")
         .build();

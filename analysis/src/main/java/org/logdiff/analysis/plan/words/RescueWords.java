@@ -208,7 +208,7 @@ public final class RescueWords {
     }
     if (!isEmptyThere) {
       advice.toUndo(
-          "The old directory of " + name + " is in BACKUP_DIR. " + SaveWords.PUT_BACK_FROM_COPY);
+          "The old directory of " + name + " is in BACKUP_DIR. " + SaveWords.putBackFromCopy(true));
     }
     return advice.risk(replacement.causesDowntime() ? downtime() : null);
   }

@@ -42,8 +42,16 @@ public record SaveWords(Subject subject) {
   private static final String NO_OTHER_WRITERS =
       " Pause the producers of these keys, and leave out keys that were deleted since.";
 
-  static final String PUT_BACK_FROM_COPY =
-      "To get records back from a copy, export them with logdiff export, and produce the file with the program of logdiff explain --produce-program. Never do that for Kafka's internal topics.";
+  static String putBackFromCopy(boolean mayBeInternal) {
+    return "To get records back from a copy, use logdiff export, and then the program of logdiff explain --produce-program."
+        + (mayBeInternal ? " Never do that for Kafka's internal topics." : "");
+  }
+
+  String putBackFromCopy() {
+    return putBackFromCopy(
+        subject.action().assessments().stream()
+            .anyMatch(each -> each.isInternal() || each.isLogDir()));
+  }
 
   /**
    * The options of {@code export} that select what a save of transactions or of log tails takes.
@@ -193,10 +201,11 @@ public record SaveWords(Subject subject) {
                         + (subject.has(Provision.TAIL_AWAITS_ELECTION)
                             ? " on " + hosts + " before any broker starts"
                             : " before " + hosts + " starts"))
+            .withConditionBelow("copy")
             .say(
-                "On "
+                "Before "
                     + hosts
-                    + ", before it starts, save the last batches, which it may truncate. A whole copy from after its stop counts too.",
+                    + " starts, save the batches that it may truncate. A whole copy from after its stop counts too.",
                 export(Command.of("logdiff export", BrokerFiles.LOG_DIRS), "tails"));
     return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(
@@ -207,7 +216,7 @@ public record SaveWords(Subject subject) {
 
   static AdviceBuilder puttingTailsBack(AdviceBuilder advice) {
     return advice.toUndo(
-        "Only if records are missing after the start, produce them again. SAVED is the partition's directory among the saved tails. Records that the log still has are skipped. If the export leaves out an open transaction that was committed, repeat it with --isolation read_uncommitted, --producer and --offsets."
+        "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails. For an open transaction that was committed, export again with --isolation read_uncommitted, --producer and --offsets."
             + NO_OTHER_WRITERS,
         Command.of(
             "logdiff export \"${SAVED:?}\"", "--skip-open", "--out tail.jsonl", "|| [ $? != 2 ]"),
@@ -222,7 +231,7 @@ public record SaveWords(Subject subject) {
             "A broker that starts for the election can truncate these partitions. Copy them, unless you keep whole copies that were made after the brokers had stopped.",
             BrokerFiles.copy(subject.directories()))
         .on(Nodes.REPLICAS)
-        .toUndo(PUT_BACK_FROM_COPY)
+        .toUndo(putBackFromCopy())
         .build();
   }
 

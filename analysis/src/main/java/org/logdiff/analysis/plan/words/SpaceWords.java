@@ -60,7 +60,7 @@ final class SpaceWords {
     Command check = Command.of("logdiff check", BrokerFiles.LOG_DIRS);
     boolean isUnread = subject.targets().stream().anyMatch(target -> target.relief().isEstimate());
     return advice
-        .remarking(isUnread ? ", once logdiff check finds no damage" : "")
+        .remarking(isUnread ? "Before that, logdiff check must find no damage" : "")
         .after(
             new Advice.Instruction(
                 subject.checks(Precondition.NO_DAMAGED_BATCH)
@@ -74,6 +74,17 @@ final class SpaceWords {
                             subject.topicNames().stream()
                                 .map(topic -> "-t " + Shell.word(topic))
                                 .toList()))));
+  }
+
+  /** What a step frees and costs ends its title in parentheses, or stands below a shorter one. */
+  private static AdviceBuilder titled(String title) {
+    AdviceBuilder advice = new AdviceBuilder(title);
+    int at = title.lastIndexOf(" (");
+    if (at < 0 || !title.endsWith(")")) {
+      return advice;
+    }
+    String effect = title.substring(at + 2, title.length() - 1);
+    return advice.inShort(title.substring(0, at), "This " + effect.replace("; ", ", and ") + ".");
   }
 
   /** The check for damage has an instruction of its own. */
@@ -110,10 +121,11 @@ final class SpaceWords {
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
-          new AdviceBuilder(
+          titled(
                   "If the full disk is that of "
                       + Words.or(logDirs().keySet().stream().map(Path::toString).toList())
                       + ", enlarge its volume: nothing can be moved away from there safely")
+              .brokenAt(": ", "")
               .say("df shows which disk is full.")
               .say(COPY_LOG_DIR)
               .risk(NOT_BY_HAND);
@@ -153,20 +165,21 @@ final class SpaceWords {
                   !subject.has(SET_LOCAL_RETENTION)
                       ? "The command also puts back the local retention that was set before."
                       : "Then set local.retention.ms or local.retention.bytes: without a local limit, uploaded segments stay on the disk too.")
+              .withConditionBelow("switch")
               .risk(
                   "No record is lost: a segment leaves the disk only after its upload. Check first that the remote storage is working and has room.");
       case ENLARGE_VOLUME ->
-          new AdviceBuilder(
-                  "Enlarge the volume of " + broker + ": nothing can be moved away safely")
+          titled("Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
               .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
-          new AdviceBuilder(
+          titled(
                   "Give the settings of "
                       + topics
                       + " with --config"
                       + (sum(Relief::bytes) == 0 ? "" : ": " + bytes() + " may be able to go"))
+              .brokenAt(": ", "")
               .say(
                   "Nothing is deleted or moved by a setting that is only assumed. Save the topics' settings, and take the broker's own file.",
                   TOOLS.describe(subject.topicNames()).and(">topics.txt"),
@@ -177,8 +190,7 @@ final class SpaceWords {
                       "--config server.properties"))
               .build();
       case CHECK_DAMAGE ->
-          new AdviceBuilder(
-                  "Get the plan for the damage in " + subject.partitions() + " from logdiff check")
+          titled("Get the plan for the damage in " + subject.partitions() + " from logdiff check")
               .say(
                   "Do not hasten compaction or retention of "
                       + topics
@@ -204,7 +216,7 @@ final class SpaceWords {
                   BrokerFiles::moveForeignFilesAway)
               .build();
       case RESUME_UPLOADS ->
-          new AdviceBuilder(
+          titled(
                   "Get the uploads of "
                       + subject.partitions()
                       + " to tiered storage going again"
@@ -214,7 +226,7 @@ final class SpaceWords {
               .risk(
                   "Do not delete these segments, or lower retention.ms for their sake: tiered storage does not have them.");
       case RESUME_METADATA_SNAPSHOTS ->
-          new AdviceBuilder("Let " + broker + " write metadata snapshots again")
+          titled("Let " + broker + " write metadata snapshots again")
               .say(
                   "Put metadata.log.max.snapshot.interval.ms and metadata.log.max.record.bytes.between.snapshots back to their defaults, look for faults of the metadata loader in its log, and restart it.")
               .say(
@@ -237,7 +249,7 @@ final class SpaceWords {
                   "The next write then closes the active segment, so that it can be compacted.")
               .risk(SUPERSEDED_ONLY);
       case WRITE_TO_ROLL ->
-          new AdviceBuilder(
+          titled(
                   "Have the application write one record to "
                       + subject.one("", "each of ")
                       + subject.partitions()
@@ -257,6 +269,7 @@ final class SpaceWords {
           setting(
                   "If deleted values must leave the disk, set max.compaction.lag.ms of " + topics,
                   "The cleaner then takes a closed segment whose first record is older than that lag, whatever the dirty ratio is. A tombstone in the active segment also needs one more write after that time, which rolls the segment. Keep segment.jitter.ms well below the lag, or nearly every write rolls a segment.")
+              .withConditionBelow("set")
               .risk(SUPERSEDED_ONLY);
       case DROP_COMPACTION_LAG ->
           setting(
@@ -265,11 +278,12 @@ final class SpaceWords {
                       + " needs superseded records, set min.compaction.lag.ms to 0"
                       + compacts(),
                   "With any other lag, a timestamp in the future holds compaction back. Put the setting back after the next pass.")
+              .withConditionBelow("set")
               .risk(
                   SUPERSEDED_ONLY
                       + " Consumers that lag may then miss values that the lag had kept for them.");
       case ENLARGE_OFFSET_MAP ->
-          new AdviceBuilder("Raise log.cleaner.dedupe.buffer.size of " + broker + compacts())
+          titled("Raise log.cleaner.dedupe.buffer.size of " + broker + compacts())
               .say(
                   "Check that the broker's heap has room for "
                       + Figures.bytes(
@@ -279,13 +293,14 @@ final class SpaceWords {
                   alterBroker(Relief.settingsFor(subject.targets())))
               .risk("A broker whose heap is too small for the buffer fails. " + WAITS_FOR_CLEANER);
       case ENABLE_CLEANER ->
-          new AdviceBuilder(
+          titled(
                   "Remove "
                       + settingNames()
                       + " from the properties file of "
                       + broker
                       + ", and restart the broker"
                       + compacts())
+              .brokenAt(", and ", "Then ")
               .say(otherChecks())
               .say(
                   "Ask first why the cleaner was switched off, and compare the replicas: this broker may hold the last copy of a tombstone that another replica has missed.")
@@ -297,7 +312,7 @@ final class SpaceWords {
               .map(this::restartWithoutThrottle)
               .orElseGet(
                   () ->
-                      new AdviceBuilder(
+                      titled(
                               "Put "
                                   + settingNames()
                                   + " of "
@@ -317,6 +332,7 @@ final class SpaceWords {
                       + broker
                       + compacts(),
                   "The command sets Kafka's default, which is no limit.")
+              .brokenAt(", and ", "Then ")
               .say(
                   "Stop the broker with a clean shutdown, because a cleaner that has failed on the record skips the partition until its broker is restarted.")
               .asking(STOP)
@@ -341,6 +357,7 @@ final class SpaceWords {
                       + ": divide it among the partitions"
                       + deletes(),
                   "")
+              .brokenAt(" among ", "Divide it among ")
               .risk(
                   "The oldest records are deleted for good, on all replicas and in all partitions of the topic.");
     };
@@ -355,8 +372,7 @@ final class SpaceWords {
     Map<String, String> defaults = new TreeMap<>(Relief.settingsFor(subject.targets()));
     defaults.put(name, throttle.key().defaultText());
     boolean isInFile = throttle.origin() == ConfigOrigin.GIVEN;
-    return new AdviceBuilder(
-            "Restart " + subject.broker() + " without the throttle " + name + compacts())
+    return titled("Restart " + subject.broker() + " without the throttle " + name + compacts())
         .say(otherChecks())
         .say(
             "Stop the broker with a clean shutdown. The shutdown hands over the leadership, and then waits for the cleaner, which can sleep for hours at this rate. If the process has not ended a minute after the handover, kill it; its next start then recovers the logs.")
@@ -379,11 +395,12 @@ final class SpaceWords {
   private Advice checkUnservedRecords() {
     boolean makesRoomFirst = subject.action().phase() == Phase.KEEP_STOPPED;
     AdviceBuilder advice =
-        new AdviceBuilder(
-            (makesRoomFirst
-                    ? "Do not start " + subject.broker() + " yet: it"
-                    : "Run logdiff start, and follow its plan: " + subject.broker())
-                + " holds records that it does not serve, and that may be needed");
+        titled(
+                (makesRoomFirst
+                        ? "Do not start " + subject.broker() + " yet: it"
+                        : "Run logdiff start, and follow its plan: " + subject.broker())
+                    + " holds records that it does not serve, and that may be needed")
+            .brokenAt(": ", "");
     remarks().forEach(advice::say);
     if (makesRoomFirst) {
       advice
@@ -402,12 +419,13 @@ final class SpaceWords {
 
   private Advice confirmRetention() {
     AdviceBuilder advice =
-        new AdviceBuilder(
-            "Find out whether the retention of "
-                + subject.topics()
-                + " was lowered on purpose: only then can "
-                + bytes()
-                + " be moved away");
+        titled(
+                "Find out whether the retention of "
+                    + subject.topics()
+                    + " was lowered on purpose: only then can "
+                    + bytes()
+                    + " be moved away")
+            .brokenAt(": ", "");
     remarks().forEach(advice::say);
     subject.targets().stream()
         .map(
@@ -430,8 +448,7 @@ final class SpaceWords {
 
   private AdviceBuilder overdue(String title) {
     AdviceBuilder advice =
-        new AdviceBuilder(
-                title + " (frees " + bytes() + "; deletes up to " + expiredRecords() + ")")
+        titled(title + " (frees " + bytes() + "; deletes up to " + expiredRecords() + ")")
             .say(otherChecks());
     remarks().forEach(advice::say);
     return advice;
@@ -470,7 +487,7 @@ final class SpaceWords {
             target ->
                 Subject.topicPartition(target)
                     .forEach(partition -> offsets.put(partition, target.relief().offset())));
-    return new AdviceBuilder(
+    return titled(
             "Delete the records of "
                 + subject.partitions()
                 + subject.one(
@@ -513,7 +530,7 @@ final class SpaceWords {
             alike
                 .computeIfAbsent(Relief.settingsFor(targets), none -> new ArrayList<>())
                 .add(topic));
-    return new AdviceBuilder(title)
+    return titled(title)
         .say(otherChecks())
         .say(how)
         .say(
@@ -529,7 +546,7 @@ final class SpaceWords {
 
   private AdviceBuilder move(
       String title, String why, Function<List<String>, List<Command>> commands) {
-    AdviceBuilder advice = subject.stopped(title).say(why);
+    AdviceBuilder advice = titled(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
     remarks().forEach(advice::say);
     logDirs()
         .forEach(

@@ -30,6 +30,15 @@ record StopWords(Stop stop) {
         + LIVE_CHECK;
   }
 
+  /** The same for a broker that the evidence shows stopped, and whose stop harms nothing. */
+  String ifStillRunning(String broker) {
+    return "If you have to stop "
+        + broker
+        + ", first "
+        + LIVE_CHECK
+        + " After the stop, check the leader again.";
+  }
+
   /** The same after an instruction that may end in a restart. */
   String restartWarning() {
     return quorum() + harm() + "Before the restart, " + LIVE_CHECK;

@@ -243,10 +243,8 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
 
   /** The sentences for those of the preconditions that the action has. */
   String checks(Precondition... preconditions) {
-    return Stream.of(preconditions)
-        .filter(action.preconditions()::contains)
-        .map(precondition -> PreconditionWords.of(precondition, this))
-        .collect(Collectors.joining(" "));
+    return PreconditionWords.of(
+        Stream.of(preconditions).filter(action.preconditions()::contains).toList(), this);
   }
 
   /** The beginning of advice for a broker that has to be stopped. */

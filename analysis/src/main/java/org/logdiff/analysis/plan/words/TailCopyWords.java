@@ -39,10 +39,11 @@ record TailCopyWords(Subject subject) {
 
     AdviceBuilder advice =
         new AdviceBuilder(
-            "Copy the missing end of %s to %s, then run logdiff again"
-                .formatted(
-                    subject.partitions(),
-                    Subject.together(subject.alike().stream().map(Action::broker).toList())));
+                "Copy the missing end of %s to %s, then run logdiff again"
+                    .formatted(
+                        subject.partitions(),
+                        Subject.together(subject.alike().stream().map(Action::broker).toList())))
+            .brokenAt(", then ", "Then ");
     if (TailCopies.stopsRecipient(subject.action())) {
       advice
           .say(

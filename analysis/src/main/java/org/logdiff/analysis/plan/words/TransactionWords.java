@@ -35,6 +35,7 @@ record TransactionWords(Subject subject) {
                     + subject.namedPartitions()
                     + ", only if it is open on all replicas"
                     + (subject.isBrief() ? "" : "; that discards its records"))
+            .headed("Abort the transaction, only if it is open on all replicas")
             .say(
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                     + " If another replica has its marker, or none of its data, abort nothing.");
@@ -182,6 +183,7 @@ record TransactionWords(Subject subject) {
             "Check that the later marker in "
                 + subject.partitions()
                 + " has ended the transaction as its producer did; no rebuild helps")
+        .headed("Check the outcome that the later marker has given the transaction")
         .say(
             "Every replica lacks the transaction's own marker, and takes the producer's next marker for it. If you wrote that marker by hand, or it has the type of the lost one, consumers read the right records, and nothing is left to repair.")
         .say(
@@ -269,6 +271,7 @@ record TransactionWords(Subject subject) {
             "Run logdiff txns on "
                 + subject.partitions()
                 + ", and follow its plan to write the ABORT marker again; no rebuild helps")
+        .brokenAt(" to write ", "That plan has you write ")
         .say(
             "Every replica lacks the marker. Give the log dirs of all brokers, because txns first checks with the coordinator's log that the producer has no transaction running.",
             subject.directories().stream()

@@ -40,6 +40,7 @@ record WaitingWords(Subject subject) {
                 + " to hide the first open records in "
                 + subject.namedPartitions()
                 + ", because that can hide committed records in other partitions. Pause the consumers that must not read aborted records")
+        .brokenAt(" to hide ", "Do not try to hide ")
         .sayIf(
             ids.size() > 1,
             "The producer ids are "

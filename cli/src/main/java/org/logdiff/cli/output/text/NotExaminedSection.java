@@ -11,7 +11,7 @@ public final class NotExaminedSection {
   /** Reasons that leave the verdict open; any more are counted. */
   private static final int MOST_OPEN = 8;
 
-  private static final int MOST_OPEN_IF_TIGHT = 3;
+  static final int MOST_OPEN_IF_TIGHT = 3;
 
   /** Reasons with more characters than this in all would push the plan off the screen. */
   private static final int MOST_OPEN_CHARACTERS = 2400;

@@ -134,9 +134,22 @@ public final class Page {
     return printable.keySwitch(option);
   }
 
+  /** How a hint names a command of logdiff: in the shell, as it is typed at the prompt. */
+  public String named(String command) {
+    return isAtPrompt() ? "'" + command + "'" : "logdiff " + command;
+  }
+
+  public boolean isAtPrompt() {
+    return printable.prompt().isPresent();
+  }
+
   /** A sentence that ends with a colon, and below it the command that it offers. */
   public void offer(int indent, String sentence, Command command) throws IOException {
     paragraph(indent, sentence);
+    offered(indent, command);
+  }
+
+  void offered(int indent, Command command) throws IOException {
     Optional<String> typed =
         printable.prompt().flatMap(prompt -> prompt.typed(command, printable.inputs()));
     if (typed.isPresent()) {

@@ -107,7 +107,7 @@ public final class SummaryText {
       Optional<NextCommand> next = causes.gravest().flatMap(NextCommand::after);
       if (next.isPresent()) {
         page.heading(2, Style.FAINT, next.get().tip());
-        page.command(4, next.get().command());
+        page.offered(2, next.get().command());
       }
       page.heading(2, Style.FAINT, background(causes));
       fingerprints(causes.fingerprints());
@@ -118,15 +118,16 @@ public final class SummaryText {
   private void shortFoot(Summary summary, String tip) throws IOException {
     Causes causes = summary.causes();
     page.blank();
-    failures(summary.failures());
     Optional<String> open = summary.notExamined().openInShort();
     if (causes.room().isTight()
         && causes.errors() > 0
         && open.isPresent()
         && (causes.room() == Room.LEAST || !summary.notExamined().hasOneGapInTheInput())
         && summary.notExamined().leftOut().isEmpty()) {
+      failures(summary.failures());
       page.heading(2, Style.WARNING, open.get());
     } else {
+      failures(unlistedFailures(summary));
       new NotExaminedSection(page, causes.room())
           .renderWhatFits(
               summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
@@ -151,7 +152,9 @@ public final class SummaryText {
 
   private void lastLine(Causes causes, String tip) throws IOException {
     page.heading(
-        2, Style.FAINT, tip + "Proof: --verbose. See logdiff explain " + causes.ids().get(0));
+        2,
+        Style.FAINT,
+        tip + "Proof: --verbose. See " + page.named("explain " + causes.ids().get(0)));
   }
 
   /** What comes before the plan. */
@@ -218,10 +221,10 @@ public final class SummaryText {
     }
   }
 
-  private static String background(Causes causes) {
+  private String background(Causes causes) {
     List<String> ids = causes.ids();
-    return "Background: logdiff explain "
-        + ids.get(0)
+    return "Background: "
+        + page.named("explain " + ids.get(0))
         + (ids.size() == 1 ? "" : " (also " + String.join(", ", ids.subList(1, ids.size())) + ")");
   }
 
@@ -231,13 +234,20 @@ public final class SummaryText {
     if (rest.isPresent() && detail != Detail.QUIET) {
       page.paragraph(2, rest.get());
     }
-    failures(summary.failures());
+    failures(unlistedFailures(summary));
     NotExaminedSection gaps = new NotExaminedSection(page, summary.causes().room());
     if (isTerse) {
       gaps.renderWhatFits(summary.notExamined(), detail, room);
     } else {
       gaps.render(summary.notExamined(), detail, room);
     }
+  }
+
+  /** Those that the list of what was not examined does not repeat. */
+  private static List<String> unlistedFailures(Summary summary) {
+    List<String> listed =
+        summary.notExamined().open().stream().limit(NotExaminedSection.MOST_OPEN_IF_TIGHT).toList();
+    return summary.failures().stream().filter(each -> !listed.contains(each)).toList();
   }
 
   /** They have gone to standard error too, but a stored report must not lack them. */
@@ -251,8 +261,9 @@ public final class SummaryText {
     }
   }
 
+  /** Muting is for scheduled runs, so the shell does not offer it. */
   private void fingerprints(List<String> all) throws IOException {
-    if (!all.isEmpty()) {
+    if (!all.isEmpty() && !page.isAtPrompt()) {
       page.heading(
           2,
           Style.FAINT,

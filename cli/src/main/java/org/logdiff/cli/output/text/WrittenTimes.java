@@ -28,6 +28,7 @@ public record WrittenTimes(List<Finding> findings) {
     Optional<String> narrowest =
         bestDated()
             .filter(best -> bound().filter(all -> length(of(best)) < length(all) / 2).isPresent())
+            .filter(best -> bound().filter(all -> !isOneSecond(all)).isPresent())
             .map(
                 best ->
                     ", and one "
@@ -50,8 +51,12 @@ public record WrittenTimes(List<Finding> findings) {
     return period.untilMs() - period.fromMs();
   }
 
+  private static boolean isOneSecond(Period period) {
+    return Times.readable(period.fromMs()).equals(Times.readable(period.untilMs()));
+  }
+
   private static String between(Period period, String lead) {
-    return Times.readable(period.fromMs()).equals(Times.readable(period.untilMs()))
+    return isOneSecond(period)
         ? "at " + Times.readable(period.fromMs())
         : lead + Times.readable(period.fromMs(), " and ", period.untilMs());
   }
