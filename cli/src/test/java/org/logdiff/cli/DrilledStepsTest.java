@@ -68,7 +68,7 @@ class DrilledStepsTest {
     Stream<RescueStep> ofRescues =
         Stream.<Stream<? extends RescueStep>>of(
                 Stream.of(
-                    new RescueStep.SaveDeletedTopic("foo", List.of()),
+                    new RescueStep.SaveDeletedTopic("foo", List.of(), List.of()),
                     new RescueStep.CreateTopic("foo", null, null)),
                 Stream.of(ExportAction.values())
                     .map(action -> new RescueStep.OfExport(action, List.of(), null, List.of())),

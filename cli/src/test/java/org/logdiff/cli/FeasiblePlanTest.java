@@ -132,7 +132,10 @@ class FeasiblePlanTest {
             .toList();
     assertEquals(
         List.of(true),
-        commands.stream().map(each -> each.endsWith(" --beside OTHER_DIR...")).distinct().toList(),
+        commands.stream()
+            .map(each -> each.endsWith(" --beside ${OTHER_LOG_DIRS:?}"))
+            .distinct()
+            .toList(),
         commands.toString());
   }
 

@@ -43,7 +43,9 @@ class OperationsTest {
 
   /** "If it is running, copy them instead", above a command that moves them. */
   private static final Pattern ASKS_FOR_ANOTHER_COMMAND =
-      Pattern.compile("(^|\\. )If [^.]*, (use --|(copy|move|delete|type) [^.]*instead)");
+      Pattern.compile(
+          "(^|\\. )If [^.]*, (use --|(copy|move|delete|type) [^.]*instead)"
+              + "|(^|\\. )((Give|Simulate) [^.]*log dirs after --beside|Add the log dirs|Remove those)");
 
   private static final Sample SAMPLE = Samples.named("lost-tombstone");
 
@@ -83,8 +85,7 @@ class OperationsTest {
   private static void requireFittingCommands(JsonNode step, int index) {
     JsonNode instruction = step.get("instructions").get(index);
     boolean isStopped =
-        instruction.at("/hosts/scope").asText().equals("stopped")
-            || step.path("preconditions").toString().contains("\"broker-stopped\"")
+        step.path("preconditions").toString().contains("\"broker-stopped\"")
             || step.path("type").asText().equals("move-foreign-files");
     for (JsonNode operation : step.path("operations")) {
       String type = operation.get("type").asText();
@@ -109,6 +110,8 @@ class OperationsTest {
     for (String instruction :
         List.of(
             "{'text': 'Move it:', 'commands': ['(cd $BROKER_LOG_DIR && mv foo-0 /backup)']}",
+            "{'text': 'Move it:', 'hosts': {'scope': 'stopped'}, 'commands': ['(cd $BROKER_LOG_DIR && mv foo-0 /backup)']}",
+            "{'text': 'Give the other log dirs after --beside:', 'commands': ['logdiff start DIR']}",
             "{'text': 'If it is running, copy them instead:', 'commands': ['true']}")) {
       JsonNode step =
           new ObjectMapper()

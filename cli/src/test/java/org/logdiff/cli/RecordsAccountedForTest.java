@@ -109,8 +109,16 @@ class RecordsAccountedForTest {
 
   @Test
   void deletedSegmentsAreMovedAwayBeforeTheirRecordsAreProducedAgain() throws IOException {
-    String report = export(0, afterRetention(30), "--with-deleted", "--as", "kcat");
-    says(report, "-name '*.deleted'", "logdiff start");
+    Path logDir = afterRetention(30);
+    Path cleanShutdown = logDir.resolve(".kafka_cleanshutdown");
+    Files.deleteIfExists(cleanShutdown);
+    String ofUnknownState = export(0, logDir, "--with-deleted", "--as", "kcat");
+    assertFalse(ofUnknownState.contains("'mv "), ofUnknownState);
+    says(ofUnknownState, "logdiff start", "mute that finding with --known");
+
+    Files.createFile(cleanShutdown);
+    String report = export(0, logDir, "--with-deleted", "--as", "kcat");
+    says(report, "Check that broker 1 (kafka1) is stopped", "-name '*.deleted'", "logdiff start");
     assertTrue(report.indexOf("'*.deleted'") < report.indexOf("logdiff start"), report);
     assertTrue(report.indexOf("logdiff start") < report.indexOf("kcat -P"), report);
   }

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.assess.Broker;
 
 /**
  * Where exported or salvaged records are from, as far as that decides how they get back.
@@ -11,6 +12,7 @@ import java.util.Map;
  * @param hasDeletedRecords whether retention or DeleteRecords had removed some of them
  * @param assignment the replicas that the topic had, by partition; empty if they are unknown
  * @param topicConfig the topic's own settings
+ * @param stopped the given brokers that have such directories, and are known to be down
  */
 public record Origin(
     Replacement.Topic topic,
@@ -19,7 +21,8 @@ public record Origin(
     boolean hasDeletedRecords,
     List<List<Integer>> assignment,
     Map<String, String> topicConfig,
-    boolean isShownUncompacted) {
+    boolean isShownUncompacted,
+    List<Broker> stopped) {
 
   /** Whether the records are all in the live log of a partition that still exists. */
   public boolean isServed() {

@@ -70,7 +70,7 @@ public final class PlanReview {
       List<RescuePlan.Save> own = new ArrayList<>();
       saves.add(own);
       boolean starts = Stake.LOG_TAILS.isRaisedBy(step);
-      if (step.has(Operation.Type.STOP) || (starts && forStart == null)) {
+      if (step.causesStop() || (starts && forStart == null)) {
         forStart = own;
       }
       if (starts) {
@@ -89,14 +89,14 @@ public final class PlanReview {
 
   /**
    * Lets a command move, remove or edit Kafka's files only where the step has stopped the broker,
-   * and has not started it again, or runs the command on none but the stopped brokers.
+   * and has not started it again.
    *
    * @param before the step's operations that precede the command
    * @param hosts the brokers on which the command runs
    * @throws IllegalStateException if one of them may be running
    */
   public static void requireStopped(String stepId, List<Operation> before, Nodes hosts) {
-    boolean isStopped = hosts.equals(Nodes.STOPPED);
+    boolean isStopped = false;
     for (Operation operation : before) {
       if (operation.type() == Operation.Type.STOP) {
         isStopped |= operation.nodes().include(hosts);

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.RescueStep.ExportAction;
 import org.logdiff.analysis.plan.RescueStep.SalvageAction;
 
@@ -35,7 +37,7 @@ public final class RescuePlanner {
     topics.forEach(
         (topic, origin) -> {
           if (origin.needsSaving()) {
-            steps.add(new RescueStep.SaveDeletedTopic(topic, origin.assignment()));
+            steps.add(new RescueStep.SaveDeletedTopic(topic, origin));
           }
         });
     List<ExportedFile> withRecords = all.stream().filter(file -> file.records() > 0).toList();
@@ -51,20 +53,32 @@ public final class RescuePlanner {
     if (!all.stream().allMatch(ExportedFile::isComplete)) {
       steps.add(step(ExportAction.ACCEPT_REFUSED_RECORDS, all, producer));
     }
+    List<ExportedFile> ofDeletedSegments =
+        all.stream()
+            .filter(file -> isOfDeletedSegments(file.topic(), topics.get(file.topic())))
+            .toList();
+    if (!ofDeletedSegments.isEmpty()) {
+      // The plan of logdiff start would put the segments back, beside the produced records.
+      steps.add(step(ExportAction.MOVE_DELETED_SEGMENTS, ofDeletedSegments, producer));
+    }
     topics.forEach(
         (topic, origin) -> {
           if (origin.topic() == Replacement.Topic.DELETED) {
             steps.add(new RescueStep.CreateTopic(topic, origin, Map.of()));
-          } else if (origin.hasDeletedRecords() && !topic.isEmpty()) {
+          } else if (isOfDeletedSegments(topic, origin)) {
             List<ExportedFile> own =
                 all.stream().filter(file -> file.topic().equals(topic)).toList();
-            // The plan of logdiff start would put the segments back, beside the produced records.
-            steps.add(step(ExportAction.MOVE_DELETED_SEGMENTS, own, producer));
             steps.add(step(ExportAction.CHECK_RETENTION, own, producer));
           }
         });
     steps.add(step(ExportAction.PRODUCE_RECORDS, withRecords, producer));
     return steps;
+  }
+
+  private static boolean isOfDeletedSegments(String topic, Origin origin) {
+    return origin.topic() != Replacement.Topic.DELETED
+        && origin.hasDeletedRecords()
+        && !topic.isEmpty();
   }
 
   private static RescueStep step(
@@ -73,7 +87,12 @@ public final class RescuePlanner {
         action,
         files,
         producer,
-        action == ExportAction.MOVE_DELETED_SEGMENTS ? start(Nodes.STOPPED) : List.of());
+        action == ExportAction.MOVE_DELETED_SEGMENTS
+            ? Stream.concat(
+                    stop(RescueStep.OfExport.stoppedWith(files)).stream(),
+                    start(Nodes.STOPPED).stream())
+                .toList()
+            : List.of());
   }
 
   /**
@@ -98,7 +117,7 @@ public final class RescuePlanner {
       steps.add(step(SalvageAction.CHECK_OTHER_COPIES, replacement));
     }
     if (replacement.origin().needsSaving()) {
-      steps.add(new RescueStep.SaveDeletedTopic(topic, replacement.origin().assignment()));
+      steps.add(new RescueStep.SaveDeletedTopic(topic, replacement.origin()));
     }
     boolean turnsRetentionOff = !replacement.createsTopic() && replacement.turnsRetentionOff();
     if (replacement.createsTopic()) {
@@ -144,6 +163,10 @@ public final class RescuePlanner {
 
   private static RescueStep step(SalvageAction action, Replacement replacement) {
     return new RescueStep.OfSalvage(action, replacement, List.of());
+  }
+
+  static List<Operation> stop(List<Broker> brokers) {
+    return brokers.isEmpty() ? List.of() : List.of(STOP.of(Nodes.of(brokers)));
   }
 
   static List<Operation> start(Nodes nodes) {

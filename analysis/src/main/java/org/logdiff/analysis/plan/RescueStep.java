@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
 
 /**
  * One step that gets exported or salvaged records back into the cluster. Only {@link RescuePlanner}
@@ -20,6 +21,11 @@ public sealed interface RescueStep {
 
   default boolean has(Operation.Type type) {
     return operations().stream().anyMatch(operation -> operation.type() == type);
+  }
+
+  /** Whether the step takes brokers down that may be running. */
+  default boolean causesStop() {
+    return this instanceof OfSalvage && has(Operation.Type.STOP);
   }
 
   /** The brokers that the step starts. */
@@ -48,8 +54,19 @@ public sealed interface RescueStep {
    * Saves the {@code -delete} directories of a topic where no broker erases them.
    *
    * @param assignment the replicas that the topic had, by partition; empty if they are unknown
+   * @param stopped the brokers that have such directories, and are known to be down
    */
-  record SaveDeletedTopic(String topic, List<List<Integer>> assignment) implements RescueStep {
+  record SaveDeletedTopic(String topic, List<List<Integer>> assignment, List<Broker> stopped)
+      implements RescueStep {
+    SaveDeletedTopic(String topic, Origin origin) {
+      this(topic, origin.assignment(), origin.stopped());
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return RescuePlanner.stop(stopped);
+    }
+
     @Override
     public String id() {
       return "save-deleted-topic";
@@ -85,6 +102,11 @@ public sealed interface RescueStep {
       implements RescueStep {
     /** Up to here it takes a few minutes at most to wait for each record's acknowledgement. */
     private static final int MOST_SENT_ONE_BY_ONE = 50_000;
+
+    /** The brokers that have the files' partitions, and are known to be down. */
+    public static List<Broker> stoppedWith(List<ExportedFile> files) {
+      return files.stream().flatMap(file -> file.origin().stopped().stream()).distinct().toList();
+    }
 
     public boolean awaitsEachRecord() {
       return files.stream().mapToLong(ExportedFile::records).sum() <= MOST_SENT_ONE_BY_ONE;

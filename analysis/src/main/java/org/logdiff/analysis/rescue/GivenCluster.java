@@ -7,14 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.invariant.ForeignLogs;
+import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** The metadata, the settings and the brokers' accounts, read once for any number of partitions. */
 final class GivenCluster {
@@ -22,6 +27,8 @@ final class GivenCluster {
   private final GivenConfig config;
   private final List<Path> allLogDirs;
   private final ForeignLogs foreign;
+  private final Supplier<BrokerCopies> readCopies;
+  private BrokerCopies copies;
   private final Map<List<Path>, BrokerAccount> accounts = new HashMap<>();
 
   /**
@@ -33,6 +40,7 @@ final class GivenCluster {
     metadata = ClusterMetadataLog.readMatching(view, logDirs, topics, config.isMigrating());
     allLogDirs = logDirs;
     foreign = new ForeignLogs(view, logDirs, metadata);
+    readCopies = () -> new BrokerCopies(view, logDirs, () -> metadata);
   }
 
   /** Whoever opens the replicas in the other paths reports what is wrong with them. */
@@ -55,6 +63,17 @@ final class GivenCluster {
 
   List<Path> logDirs() {
     return allLogDirs;
+  }
+
+  /** The given brokers that have such a directory, and are known to be down. */
+  List<Broker> stoppedBrokersWith(Predicate<PartitionDirectoryName> directory) {
+    if (copies == null) {
+      copies = readCopies.get();
+    }
+    return copies.nodesWith(directory).stream()
+        .filter(node -> copies.of(node).presence() == BrokerCopy.Presence.DOWN)
+        .map(node -> new Broker("broker " + node, node))
+        .toList();
   }
 
   GivenConfig config() {

@@ -320,14 +320,24 @@ final class GivenReplica implements Closeable {
             .directory()
             .toString()
             .endsWith(PartitionDirectoryName.State.DELETE.suffix());
+    boolean hasDeletedRecords = segments.readsDeletedRecords() || segments.hasOnlyDeletedFiles();
     return new Origin(
         topic,
         isSetAside(),
         isInDeleteDirectory,
-        segments.readsDeletedRecords() || segments.hasOnlyDeletedFiles(),
+        hasDeletedRecords,
         assignment,
         settings,
-        isShownUncompacted());
+        isShownUncompacted(),
+        isInDeleteDirectory
+            ? cluster.stoppedBrokersWith(
+                name ->
+                    name.state() == PartitionDirectoryName.State.DELETE
+                        && name.partition().topic().equals(topic()))
+            : hasDeletedRecords
+                ? cluster.stoppedBrokersWith(
+                    name -> name.name().equals(found.source().partition().toString()))
+                : List.of());
   }
 
   ReplicaConfig config() {

@@ -203,6 +203,9 @@ class PlanReviewTest {
     assertThrows(
         IllegalStateException.class,
         () -> PlanReview.requireStopped(move, move.operations(), Nodes.RUNNING));
+    assertThrows(
+        IllegalStateException.class,
+        () -> PlanReview.requireStopped("move", List.of(), Nodes.STOPPED));
   }
 
   private static Nodes broker(int nodeId) {

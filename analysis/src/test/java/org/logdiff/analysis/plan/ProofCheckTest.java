@@ -31,8 +31,10 @@ import org.logdiff.format.TopicPartition;
 /** The checks refuse the destructive steps that only a faulty planner would make. */
 class ProofCheckTest {
   private static final Origin DELETED =
-      new Origin(Replacement.Topic.DELETED, true, true, false, List.of(), Map.of(), false);
-  private static final RescueStep SAVE = new RescueStep.SaveDeletedTopic("foo", List.of());
+      new Origin(
+          Replacement.Topic.DELETED, true, true, false, List.of(), Map.of(), false, List.of());
+  private static final RescueStep SAVE =
+      new RescueStep.SaveDeletedTopic("foo", List.of(), List.of());
 
   @Test
   void onlyAnAbandonedTransactionThatCannotBeCommittedIsAborted() {

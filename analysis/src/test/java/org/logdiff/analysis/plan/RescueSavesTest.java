@@ -89,7 +89,14 @@ class RescueSavesTest {
   void theWayBackTakesAnyValueAndDeletesAnyKey() {
     Origin origin =
         new Origin(
-            Replacement.Topic.CREATED_AGAIN, false, false, false, List.of(), Map.of(), false);
+            Replacement.Topic.CREATED_AGAIN,
+            false,
+            false,
+            false,
+            List.of(),
+            Map.of(),
+            false,
+            List.of());
     for (ExportedFile.Producer producer :
         List.of(ExportedFile.Producer.KCAT, ExportedFile.Producer.CONSOLE_PRODUCER)) {
       List<Advice> steps =
@@ -107,10 +114,34 @@ class RescueSavesTest {
   }
 
   @Test
-  void theDirectoriesOfADeletedTopicAreCopiedAndNeverMoved() {
-    List<Advice.Instruction> instructions = saveOfDeletedTopic(List.of());
-    assertEquals(List.of(Nodes.RUNNING), hostsOf(instructions, "'cp -a "));
-    assertEquals(List.of(), hostsOf(instructions, "'mv "));
+  void filesAreMovedOnlyOnTheBrokersThatAreKnownToBeDown() {
+    List<Broker> down = List.of(new Broker("broker 2", 2));
+    for (boolean isDeleted : List.of(true, false)) {
+      for (List<Broker> stopped : List.of(down, List.<Broker>of())) {
+        Origin origin =
+            new Origin(
+                isDeleted ? Replacement.Topic.DELETED : Replacement.Topic.SAME,
+                isDeleted,
+                isDeleted,
+                !isDeleted,
+                List.of(),
+                Map.of(),
+                false,
+                stopped);
+        List<Advice.Instruction> instructions =
+            PlanWords.of(
+                    RescuePlanner.ofExport(
+                        List.of(file("a", origin)), ExportedFile.Producer.KCAT, true))
+                .stream()
+                .flatMap(advice -> advice.instructions().stream())
+                .toList();
+
+        assertEquals(
+            stopped.isEmpty() ? List.of() : List.of(Nodes.of(down)), hostsOf(instructions, "'mv "));
+        assertEquals(
+            isDeleted ? List.of(Nodes.RUNNING) : List.of(), hostsOf(instructions, "'cp -a "));
+      }
+    }
   }
 
   @Test
@@ -132,7 +163,8 @@ class RescueSavesTest {
   }
 
   private static List<Advice.Instruction> saveOfDeletedTopic(List<List<Integer>> assignment) {
-    RescuePlan plan = new RescuePlan(List.of(new RescueStep.SaveDeletedTopic("a", assignment)));
+    RescuePlan plan =
+        new RescuePlan(List.of(new RescueStep.SaveDeletedTopic("a", assignment, List.of())));
     return PlanWords.of(plan.steps().get(0)).instructions();
   }
 
@@ -152,7 +184,8 @@ class RescueSavesTest {
             new TopicPartition("foo", 0),
             Path.of("salvaged"),
             salvagedBytes,
-            new Origin(Replacement.Topic.SAME, false, false, false, List.of(), Map.of(), false),
+            new Origin(
+                Replacement.Topic.SAME, false, false, false, List.of(), Map.of(), false, List.of()),
             false,
             IntStream.range(0, oldBytes.length)
                 .mapToObj(i -> new Replacement.Copy(new Broker("k" + i, i), oldBytes[i]))
@@ -236,6 +269,7 @@ class RescueSavesTest {
         random.nextBoolean(),
         List.of(),
         Map.of(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        random.nextBoolean() ? List.of() : List.of(new Broker("broker 1", 1)));
   }
 }

@@ -129,7 +129,18 @@ final class AdviceBuilder {
 
   /** The simulation of a start, and then the start. Both arguments are sentences. */
   AdviceBuilder checkAndStart(String check, String start) {
-    return say(check + " " + BrokerFiles.BEFORE_START, BrokerFiles.SIMULATE_START)
+    return checkAndStart(check, "", start);
+  }
+
+  /**
+   * The same, with a sentence about the part of the simulation's plan that must not be followed.
+   */
+  AdviceBuilder checkAndStart(String check, String exception, String start) {
+    return say(
+            check
+                + " Unless that ends with exit status 0, follow its plan before you start the broker. "
+                + exception,
+            BrokerFiles.SIMULATE_START)
         .asking(Operation.Type.SIMULATE_START)
         .say(start)
         .asking(Operation.Type.START);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -17,39 +18,45 @@ final class BrokerFiles {
   /** All log dirs of the broker, with its metadata.log.dir. */
   static final String LOG_DIRS = "\"${BROKER_LOG_DIRS:-${BROKER_LOG_DIR:?}}\"";
 
-  /** The simulation that precedes every start of a broker. */
-  static final Command SIMULATE_START = Command.of("logdiff start", LOG_DIRS);
+  /** One broker's files do not show what it has missed. */
+  static final String BESIDE = "${OTHER_LOG_DIRS:+--beside $OTHER_LOG_DIRS}";
 
-  /** The same while other brokers run, so that it also finds what this broker has missed. */
+  /** The simulation that precedes every start of a broker. */
+  static final Command SIMULATE_START = Command.of("logdiff start", LOG_DIRS, BESIDE);
+
+  /** The same while other brokers run. */
   static final Command SIMULATE_START_IN_CLUSTER =
-      SIMULATE_START
+      Command.of("logdiff start", LOG_DIRS)
           .and("--bootstrap-server \"$BOOTSTRAP_SERVER\"")
           .and("--command-config \"${COMMAND_CONFIG:-/dev/null}\"");
-
-  /** How to use {@link #SIMULATE_START}. One broker's files do not show what it has missed. */
-  static final String BEFORE_START =
-      "Give the other nodes' log dirs after --beside. Unless it exits with status 0, follow its plan before you start that broker.";
 
   /** The folders that {@link #moveDeleted} and {@link #copyDeleted} have made. */
   static final String SAVED_DELETED = "\"${BACKUP_DIR:?}\"/deleted.*";
 
   private BrokerFiles() {}
 
+  static String checkDown(List<Broker> brokers) {
+    return "Check that "
+        + Subject.together(brokers)
+        + (brokers.size() == 1 ? " is" : " are")
+        + " stopped.";
+  }
+
   /**
-   * {@link #SIMULATE_START} without some findings.
+   * A simulation of the start without some findings.
    *
    * @param name of the file in the backup directory that gets their fingerprints
    */
-  static List<Command> simulateStartWithout(List<Finding> findings, String name) {
+  static List<Command> without(Command simulation, List<Finding> findings, String name) {
     if (findings.isEmpty()) {
-      return List.of(SIMULATE_START);
+      return List.of(simulation);
     }
     String file = "\"${BACKUP_DIR:?}\"/" + name + ".known";
     return List.of(
         Command.of("printf '%s\\n'")
             .and(findings.stream().map(Finding::fingerprint).distinct().toList())
             .and(">" + file),
-        SIMULATE_START.and("--known " + file));
+        simulation.and("--known " + file));
   }
 
   /**

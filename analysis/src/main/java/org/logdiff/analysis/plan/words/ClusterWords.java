@@ -427,7 +427,7 @@ record ClusterWords(Subject subject) {
             .brokenAt(", and only ", "Only ")
             .brokenAt("; ", "")
             .say(
-                "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
+                "Simulate its start first. If that reports anything other than a loss that you have accepted above, follow its plan first.",
                 BrokerFiles.SIMULATE_START)
             .asking(SIMULATE_START);
     if (!subject.has(ELECT_ONLY_REPLICA)) {

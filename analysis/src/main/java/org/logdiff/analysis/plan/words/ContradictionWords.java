@@ -14,6 +14,14 @@ import org.logdiff.format.TopicPartition;
 
 /** The words for files that contradict each other. None of them has a record deleted. */
 record ContradictionWords(Subject subject) {
+  /**
+   * An awk program that prints the entries for which groups.txt has no offset. After a group's
+   * name, which may have spaces, that table has the columns TOPIC, PARTITION and CURRENT-OFFSET.
+   */
+  private static final String WITHOUT_CURRENT =
+      "FILENAME == \"groups.txt\" {g = ENVIRON[\"group\"]; split(substr($0, length(g)), f, \" \");"
+          + " if (index($0, g) == 1 && f[3] ~ /^[0-9]/) has[f[1], f[2]]; next} !(($1, $2) in has)";
+
   private static final int GROUPS_NAMED = 6;
   static final Command CONSUMER_GROUPS =
       Command.of(
@@ -119,9 +127,9 @@ record ContradictionWords(Subject subject) {
             "Stop the groups' consumers. All brokers agree on a group's coordinator only if each of them was restarted after __consumer_offsets had got more partitions.")
         .say(
             "See which partitions have a CURRENT-OFFSET. There the coordinator still has the offset, or the group has read on since and may have skipped or repeated records. The old offset could make it read records again.",
-            CONSUMER_GROUPS.and("--describe --all-groups"))
+            CONSUMER_GROUPS.and("--describe --all-groups", "| tee groups.txt"))
         .say(
-            "Remove those partitions from the following commands, and run the rest. Each entry is TOPIC,PARTITION,OFFSET.",
+            "If that has printed no error, set the offsets of the other partitions. Each entry is TOPIC,PARTITION,OFFSET.",
             offsets.entrySet().stream()
                 .map(group -> resetOffsets(group.getKey(), group.getValue()))
                 .toList())
@@ -136,10 +144,11 @@ record ContradictionWords(Subject subject) {
                 Shell.word(partition.topic() + "," + partition.partition() + "," + offset)));
     return Command.of("printf '%s\\n'")
         .and(entries)
-        .and(">offsets.csv &&")
+        .and("| group=" + Shell.word(group + " "), "awk -F,", Shell.quoted(WITHOUT_CURRENT))
+        .and("groups.txt - >offsets.csv &&", "{ [ ! -s offsets.csv ] ||")
         .and(CONSUMER_GROUPS.parts())
-        .and(
-            "--reset-offsets --execute", "--from-file offsets.csv", "--group=" + Shell.word(group));
+        .and("--reset-offsets --execute", "--from-file offsets.csv")
+        .and("--group=" + Shell.word(group) + "; }");
   }
 
   Advice separateLinkedFiles() {

@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Origin;
+import org.logdiff.analysis.plan.RescueStep;
 
 /** The steps that both ways of getting a deleted topic back have in common. */
 final class DeletedTopicWords {
@@ -22,15 +24,26 @@ final class DeletedTopicWords {
    * A running broker takes its log dir offline if a file that it is about to erase has gone ({@code
    * LogManager.deleteLogs}, Kafka 3.9.1 and 4.4.0).
    */
-  static Advice save(String topic, List<List<Integer>> assignment) {
-    return new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
-        .say(
-            "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. logdiff export and logdiff salvage read them from the new folders too.",
-            onDeleted(topic, "-exec sh -c 'cp -a \"$@\" \"$0\"' \"$old\" {} +"))
-        .on(Nodes.RUNNING)
-        .say(stopInstead(assignment))
-        .risk(
-            "Never move these directories while their broker runs. When the broker cannot find their files, it takes the whole log dir offline, and shuts down if it has no other.");
+  static Advice save(RescueStep.SaveDeletedTopic step) {
+    String topic = step.topic();
+    AdviceBuilder advice =
+        new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
+            .say(
+                "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. logdiff export and logdiff salvage read them from the new folders too.",
+                onDeleted(topic, "cp -a"))
+            .on(Nodes.RUNNING)
+            .say(stopInstead(step.assignment()));
+    if (!step.stopped().isEmpty()) {
+      advice
+          .say(BrokerFiles.checkDown(step.stopped()))
+          .asking(Operation.Type.STOP)
+          .say(
+              "A start erases the directories, so move them out of each log dir there.",
+              onDeleted(topic, "mv").changing(true))
+          .on(Nodes.of(step.stopped()));
+    }
+    return advice.risk(
+        "Never move these directories while their broker runs. When the broker cannot find their files, it takes the whole log dir offline, and shuts down if it has no other.");
   }
 
   /** Kafka no longer describes the topic, so the operator cannot look its replicas up. */
@@ -75,11 +88,11 @@ final class DeletedTopicWords {
     return List.copyOf(chosen);
   }
 
-  private static Command onDeleted(String topic, String findAction) {
+  private static Command onDeleted(String topic, String program) {
     return Command.of(
             "(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + BrokerFiles.newFolder(topic) + " &&")
         .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
-        .and(findAction + ")");
+        .and("-exec sh -c '" + program + " \"$@\" \"$0\"' \"$old\" {} +)");
   }
 
   /**
@@ -108,7 +121,12 @@ final class DeletedTopicWords {
       command = command.and("--config " + Shell.word(setting.getKey() + "=" + setting.getValue()));
     }
     return new AdviceBuilder("Create " + topic + " again")
-        .checkAndStart("Check each broker that is stopped.", "Start the brokers that are stopped.")
+        .checkAndStart(
+            "Check each broker that is stopped.",
+            "Skip a step of that plan that creates "
+                + topic
+                + " again, or the records come back twice.",
+            "Start the brokers that are stopped.")
         .say(
             "Keep the topic's producers and consumers stopped, and create it. "
                 + (isKnown

@@ -67,23 +67,25 @@ record DirectoryWords(Subject subject) {
   }
 
   Advice moveOfOtherTopic() {
-
+    if (subject.has(FIND_WRONG_TOPIC_ID)) {
+      return subject
+          .stopped(
+              "Find out which of "
+                  + named()
+                  + " on "
+                  + subject.broker()
+                  + " has the wrong topic id, and move it away")
+          .brokenAt(", and move it", "Then move that directory")
+          .say(
+              "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
+          .build();
+    }
     return subject
         .stopped(
-            !subject.has(FIND_WRONG_TOPIC_ID)
-                ? "Move "
-                    + named()
-                    + " on "
-                    + subject.broker()
-                    + " away, which has the wrong topic id"
-                : "Find out which of "
-                    + named()
-                    + " on "
-                    + subject.broker()
-                    + " has the wrong topic id, and move it away")
-        .brokenAt(", and move it", "Then move that directory")
+            "Move " + named() + " on " + subject.broker() + " away, which has the wrong topic id")
         .say(
-            "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
+            "Check that kafka-topics.sh --describe shows another id than its partition.metadata. Then move it out of the log dir, and keep it.",
+            BrokerFiles.moveAway(subject.directories()))
         .build();
   }
 

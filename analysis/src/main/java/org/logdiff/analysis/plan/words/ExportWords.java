@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.ExportedFile;
 import org.logdiff.analysis.plan.ExportedFile.Producer;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.RescueStep;
+import org.logdiff.analysis.report.Words;
 
 /** How exported records get back into their topics. No broker has to be stopped for that. */
 final class ExportWords {
@@ -31,7 +33,7 @@ final class ExportWords {
                   "They are all in live segments, perhaps because the deleted segments have been put back. Consumers would get them twice. If the cluster does lack them, export again without --with-deleted.")
               .build();
       case ACCEPT_REFUSED_RECORDS -> incomplete();
-      case MOVE_DELETED_SEGMENTS -> startWithoutDeleted(files.get(0).topic(), files);
+      case MOVE_DELETED_SEGMENTS -> startWithoutDeleted(files);
       case CHECK_RETENTION -> retention(files.get(0).topic());
       case PRODUCE_RECORDS -> produce(step);
     };
@@ -46,16 +48,28 @@ final class ExportWords {
         .build();
   }
 
-  private static Advice startWithoutDeleted(String topic, List<ExportedFile> all) {
-    return new AdviceBuilder(
-            "If a broker that has " + topic + " is stopped, move its .deleted files away first")
-        .say(
-            "Run this on each such broker. If the files were put back too, consumers would get the records twice.",
-            all.stream()
-                .map(file -> moveDeleted(file.partition().orElseThrow().toString()))
-                .toList())
-        .on(Nodes.STOPPED)
-        .checkAndStart("Check each broker that is stopped.", "Start the brokers that are stopped.")
+  private static Advice startWithoutDeleted(List<ExportedFile> all) {
+    String topic = Words.or(all.stream().map(ExportedFile::topic).distinct().toList());
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            "If a broker that has " + topic + " is stopped, start it without its .deleted files");
+    for (Broker broker : RescueStep.OfExport.stoppedWith(all)) {
+      advice
+          .say(
+              "On " + broker.name() + ", move the files away.",
+              all.stream()
+                  .filter(file -> file.origin().stopped().contains(broker))
+                  .map(file -> moveDeleted(file.partition().orElseThrow().toString()))
+                  .toList())
+          .on(Nodes.of(broker));
+    }
+    return advice
+        .checkAndStart(
+            "Check each broker that is stopped.",
+            "If that plan puts deleted segments of "
+                + topic
+                + " back, only save them, and mute that finding with --known. Otherwise consumers get the records twice.",
+            "Start the brokers that are stopped.")
         .build();
   }
 

@@ -35,7 +35,7 @@ record FileWords(Subject subject) {
           new AdviceBuilder("Replace the metadata log of " + broker + " with the latest intact one")
               .say(
                   subject.checks(QUORUM_RUNS_WITHOUT_NODE)
-                      + " If it is the only voter, the cluster has no controller meanwhile.",
+                      + " Skip that check for the only voter: the cluster has no controller until that runs again.",
                   KafkaTools.WITH_VARIABLES.describeQuorum())
               .say(
                   "Find the latest intact copy: logdiff start names it, with the other controllers and brokers after --beside. Stop that node while you copy.")
@@ -169,10 +169,10 @@ record FileWords(Subject subject) {
                   subject.targets().stream().anyMatch(FileWords::isDamagedElsewhere),
                   "Several replicas are damaged. Skip a partition that an earlier salvage has already replaced on this broker.")
               .say(
-                  "Write a new directory with every intact batch. The command says what is lost, and how to put it in place. Other replicas after --beside fill holes"
+                  "Write a new directory with every intact batch. The command says what is lost, and how to put it in place. The other replicas fill holes"
                       + (needingOthers().isEmpty()
                           ? "."
-                          : ": replace OTHER_DIR... with the log dirs of all other brokers, or with whole copies of them."),
+                          : ", so it needs the log dirs of all other brokers, or whole copies of them."),
                   salvageCommands())
               .build();
       case MOVE_PRODUCER_SNAPSHOT ->
@@ -226,7 +226,8 @@ record FileWords(Subject subject) {
               "The copy keeps the records. If "
                   + broker
                   + " is down, check its start without this finding.",
-              BrokerFiles.simulateStartWithout(subject.findings(), "saved-directories"));
+              BrokerFiles.without(
+                  BrokerFiles.SIMULATE_START, subject.findings(), "saved-directories"));
     }
     return advice
         .say("If the deletion was meant, give the finding's fingerprint to --known.")
@@ -286,8 +287,8 @@ record FileWords(Subject subject) {
                             : List.of())
                     .and(
                         needingOthers.contains(name)
-                            ? List.of("--beside OTHER_DIR...")
-                            : List.of()))
+                            ? "--beside ${OTHER_LOG_DIRS:?}"
+                            : BrokerFiles.BESIDE))
         .toList();
   }
 

@@ -34,6 +34,7 @@ public final class PlanWords {
               "BROKER_LOG_DIR", "the partition's log dir on the broker, not a copy",
               "BROKER_LOG_DIRS", "if the broker has several log dirs, all, joined by commas",
               "BROKER_USER", "the user that the broker runs as",
+              "OTHER_LOG_DIRS", "the other nodes' log dirs or their copies, joined by spaces",
               "SERVER_PROPERTIES", "the path of the node's properties file",
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
               "BACKUP_DIR", "an absolute path outside all log dirs"));
@@ -63,6 +64,11 @@ public final class PlanWords {
         step.action().operations(),
         (before, hosts) -> PlanReview.requireStopped(step.action().id(), before, hosts));
     Advice advice = own.after(RescueSaveWords.of(step));
+    if (step.action() instanceof RescueStep.OfExport export && export.has(Operation.Type.STOP)) {
+      return advice.after(
+          new Advice.Instruction(
+              BrokerFiles.checkDown(RescueStep.OfExport.stoppedWith(export.files())), List.of()));
+    }
     return step.action() instanceof RescueStep.OfSalvage salvage && salvage.has(Operation.Type.STOP)
         ? advice.after(RescueWords.stop(salvage.replacement()))
         : advice;
@@ -70,7 +76,7 @@ public final class PlanWords {
 
   private static Advice withoutSaves(RescueStep step) {
     if (step instanceof RescueStep.SaveDeletedTopic save) {
-      return DeletedTopicWords.save(save.topic(), save.assignment());
+      return DeletedTopicWords.save(save);
     }
     if (step instanceof RescueStep.CreateTopic create) {
       return DeletedTopicWords.create(create.topic(), create.origin(), create.overrides());

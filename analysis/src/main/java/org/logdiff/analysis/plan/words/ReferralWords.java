@@ -5,7 +5,7 @@ import org.logdiff.analysis.assess.Detail.Fact;
 /** The words for faults whose repair is left to the plan of another command. */
 record ReferralWords(Subject subject) {
   private static final String ABOUT_START =
-      "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.";
+      "It only simulates the start, and prints the steps for the cause that it finds.";
 
   Advice advice() {
     String broker = subject.broker();

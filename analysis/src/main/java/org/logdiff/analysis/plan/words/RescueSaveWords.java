@@ -3,7 +3,6 @@ package org.logdiff.analysis.plan.words;
 import java.util.List;
 import org.logdiff.analysis.plan.ExportedFile;
 import org.logdiff.analysis.plan.Note;
-import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescueStep;
 
@@ -16,7 +15,7 @@ final class RescueSaveWords {
   static Advice of(RescuePlan.Step step) {
     AdviceBuilder advice = new AdviceBuilder("Save first");
     String where =
-        step.action().has(Operation.Type.STOP)
+        step.action().causesStop()
             ? "on each of these brokers after its stop"
             : "on each broker that is stopped";
     for (RescuePlan.Save save : step.saves()) {

@@ -43,7 +43,10 @@ final class SpaceWords {
   private static final String WAITS_FOR_CLEANER =
       "If a setting of a running cleaner is changed, the broker applies no metadata until the cleaner wakes from its throttle. Below 10 MB per second, that can take minutes or hours.";
   private static final String CHECK_START =
-      "Check the start of the whole broker, with the same files after --config and --beside, and follow the plan that this prints. Give a setting that is meant for one topic as --config TOPIC:K=V, because K=V applies to all.";
+      "Check the start of the whole broker, and follow the plan that this prints. If that asks for a topic's setting, give it as --config TOPIC:K=V, because K=V applies to all topics.";
+
+  private static final Command START_WITH_SETTINGS =
+      BrokerFiles.SIMULATE_START.and("--config \"${SERVER_PROPERTIES:?}\"");
 
   private final Subject subject;
 
@@ -117,7 +120,7 @@ final class SpaceWords {
                       ? CHECK_START
                       : CHECK_START
                           + " With --known it does not report the moved segments as lost.",
-                  BrokerFiles.simulateStartWithout(subject.findings(), "moved-segments"))
+                  BrokerFiles.without(START_WITH_SETTINGS, subject.findings(), "moved-segments"))
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
@@ -137,7 +140,7 @@ final class SpaceWords {
                   "Look for errors about these partitions in the broker's log, and check that log.retention.check.interval.ms is not very long. A move between log dirs that was cancelled or redirected leaves retention paused, and so does a dead cleaner thread with cleanup.policy=compact,delete.")
               .say("Stop the broker with a clean shutdown.")
               .asking(STOP)
-              .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
+              .startWhenSafe(CHECK_START, List.of(START_WITH_SETTINGS))
               .risk(
                   DELETED_FOR_GOOD
                       + " A partition with no other in-sync replica is offline while the broker is stopped.");
@@ -171,7 +174,7 @@ final class SpaceWords {
       case ENLARGE_VOLUME ->
           titled("Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
-              .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
+              .startWhenSafe(CHECK_START, List.of(START_WITH_SETTINGS))
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
           titled(
@@ -336,7 +339,7 @@ final class SpaceWords {
               .say(
                   "Stop the broker with a clean shutdown, because a cleaner that has failed on the record skips the partition until its broker is restarted.")
               .asking(STOP)
-              .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
+              .startWhenSafe(CHECK_START, List.of(START_WITH_SETTINGS))
               .say(
                   "The cleaners of the other replicas fail on that record too. Restart their brokers in the same way, one at a time, each when all replicas are back in the ISR.")
               .risk(SUPERSEDED_ONLY);
@@ -381,7 +384,7 @@ final class SpaceWords {
             isInFile
                 ? "Remove " + name + " from its properties file."
                 : "The throttle is a dynamic setting, which only a running broker changes. Add log.cleaner.enable=false to its properties file for this one start.")
-        .startWhenSafe(CHECK_START, List.of(BrokerFiles.SIMULATE_START))
+        .startWhenSafe(CHECK_START, List.of(START_WITH_SETTINGS))
         .sayIf(!isInFile, "Now that no cleaner runs, lift the throttle.", alterBroker(defaults))
         .sayIf(
             !isInFile,

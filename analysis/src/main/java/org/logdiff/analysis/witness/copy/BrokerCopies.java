@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -154,6 +155,16 @@ public final class BrokerCopies {
   /** The given brokers and controllers. */
   public Set<Integer> nodeIds() {
     return Collections.unmodifiableSet(logDirs.keySet());
+  }
+
+  /** The given brokers that have such a directory. */
+  public List<Integer> nodesWith(Predicate<PartitionDirectoryName> directory) {
+    return nodeIds().stream()
+        .filter(
+            node ->
+                logDirsOf(node).stream()
+                    .anyMatch(each -> each.partitions().stream().anyMatch(directory)))
+        .toList();
   }
 
   /** The directories in use of a partition, on all given brokers. They have no names. */

@@ -16,8 +16,16 @@ record Answer(int status, String text, JsonNode json) {
 
   /** The actions of its plan, or the steps of {@code export} and {@code salvage}, in order. */
   List<Step> steps() {
+    return steps(Set.of());
+  }
+
+  /** The same, with the alternatives that have one of these ids. */
+  List<Step> steps(Set<String> alternatives) {
     return Stream.concat(
-            json.path("plan").path("steps").valueStream().flatMap(Step::ofPlan),
+            json.path("plan")
+                .path("steps")
+                .valueStream()
+                .flatMap(step -> Step.ofPlan(step, alternatives)),
             json.path("steps").valueStream().map(Step::new))
         .toList();
   }

@@ -55,6 +55,9 @@ final class Operator {
   /** The deleted topics that have been exported with all their partitions. */
   final Set<String> exportedTopics = new HashSet<>();
 
+  /** The simulations of a start that have been typed as a plan prints them. */
+  final Set<String> typed = new HashSet<>();
+
   private final Set<String> knownFiles = new LinkedHashSet<>();
   private String answerOptions = "";
 
@@ -69,6 +72,11 @@ final class Operator {
   /** "Deleted keys are back", for all partitions. */
   void deletedKeysAreBack() throws Exception {
     follow(ask(allLogDirs() + topicsFile() + " --plan"));
+  }
+
+  /** The same entry, without any copies. */
+  void compareRunningCluster(String topic) throws Exception {
+    follow(ask("--bootstrap-server \"$BOOTSTRAP_SERVER\" --topic " + topic + " --plan"));
   }
 
   /** The same entry, if no broker runs that could describe the topics. */
@@ -143,12 +151,29 @@ final class Operator {
   /** As the plan of {@code usage --make-room} says of the files that it has moved. */
   void exportMovedSegments() throws Exception {
     for (Map.Entry<Path, TopicPartition> moved : movedForRoom.entrySet()) {
-      TopicPartition partition = moved.getValue();
-      follow(
-          ask(
-              "export %s -p %s --with-deleted --as %s --out %2$s-export/"
-                  .formatted(moved.getKey(), partition, formFor(partition.topic()))));
+      exportDeletedSegments(moved.getKey().toString(), moved.getValue());
     }
+  }
+
+  /** The way back from a lowered retention that gives the records new offsets. */
+  void exportDeletedSegments(TopicPartition partition) throws Exception {
+    exportDeletedSegments(logDirs(cluster.broker), partition);
+  }
+
+  private void exportDeletedSegments(String directories, TopicPartition partition)
+      throws Exception {
+    follow(
+        ask(
+            "export %s -p %s --with-deleted --as %s --out %2$s-export/"
+                .formatted(directories, partition, formFor(partition.topic()))));
+  }
+
+  /** The way back that keeps their offsets. */
+  void salvageDeletedSegments(TopicPartition partition) throws Exception {
+    follow(
+        ask(
+            "salvage %s -p %s --with-deleted --out salvaged/%2$s%s"
+                .formatted(logDirs(cluster.broker), partition, beside(cluster.broker))));
   }
 
   /** kcat, unless it is not installed or these words name the topic that has headers. */
@@ -170,7 +195,16 @@ final class Operator {
 
   /** "Is this broker's data intact?" */
   void checkBroker() throws Exception {
-    follow(ask("check " + ownFiles(cluster.broker) + " --plan"));
+    checkBroker(cluster.broker);
+  }
+
+  void checkBroker(Server broker) throws Exception {
+    follow(ask("check " + ownFiles(broker) + " --plan"));
+  }
+
+  /** "A broker was down for days". */
+  void brokerWasDownForDays() throws Exception {
+    follow(ask("risk " + allLogDirs() + " --plan"));
   }
 
   /** Repeats each question about the brokers' files, and returns the ids of the steps. */
@@ -358,7 +392,7 @@ final class Operator {
 
   Answer follow(Answer answer) throws Exception {
     known.add(gist(answer));
-    new PlanFollower(scene, this).follow(answer.steps());
+    new PlanFollower(scene, this).follow(answer.steps(scene.alternatives));
     return answer;
   }
 
@@ -411,7 +445,7 @@ final class Operator {
       throw new IllegalStateException("logdiff gives no answer: " + result.firstLine());
     }
     hasAskedStart |= arguments.startsWith("start ");
-    if (arguments.matches("(usage |check |txns )?kafka\\d.*")) {
+    if (arguments.matches("(usage |check |risk |txns )?(kafka\\d|--bootstrap-server ).*")) {
       questions.add(arguments);
     }
     scene.warnings.read(result.answers().get(0));
@@ -428,13 +462,14 @@ final class Operator {
   }
 
   String beside(Server broker) {
-    List<String> others = new ArrayList<>();
-    for (Server other : cluster.brokers) {
-      if (other != broker) {
-        others.add(logDirs(other));
-      }
-    }
-    return others.isEmpty() ? "" : " --beside " + String.join(" ", others);
+    return cluster.peers().isEmpty() ? "" : " --beside " + otherLogDirs(broker);
+  }
+
+  String otherLogDirs(Server broker) {
+    return cluster.brokers.stream()
+        .filter(other -> other != broker)
+        .map(this::logDirs)
+        .collect(Collectors.joining(" "));
   }
 
   String allLogDirs() {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -249,9 +248,6 @@ final class PlanFollower {
   private void run(
       Step step, Step.Instruction instruction, List<Step.Operation> operations, String command)
       throws Exception {
-    if (step.type().equals("start-in-order")) {
-      return; // each start is checked when the broker's turn comes
-    }
     if (command.startsWith("logdiff start")) {
       if (command.contains(" --known ")) {
         operator.mute(command.replaceFirst(".* --known ", ""));
@@ -266,7 +262,10 @@ final class PlanFollower {
       JsonNode nodes =
           find(operations, "simulate-start").map(Step.Operation::nodes).orElse(instruction.hosts());
       for (Server broker : brokersOf(step, nodes)) {
-        checkStart(broker, step.type().equals("rebuild-on-disk") ? step.partitions() : List.of());
+        simulateAsPrinted(broker, command);
+        if (!step.type().equals("start-in-order")) { // that checks each broker when its turn comes
+          checkStart(broker, step.type().equals("rebuild-on-disk") ? step.partitions() : List.of());
+        }
       }
     } else if (command.contains("BROKER_LOG_DIRS")) {
       for (Server broker : brokersOf(step, instruction.hosts())) {
@@ -405,12 +404,7 @@ final class PlanFollower {
   }
 
   private void runOnHost(Server broker, Path logDir, String command) throws Exception {
-    Map<String, String> variables = new HashMap<>();
-    variables.put("BROKER_LOG_DIR", logDir.toString());
-    variables.put("BROKER_USER", Files.getOwner(logDir).getName());
-    variables.put(
-        "BROKER_LOG_DIRS",
-        broker.logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));
+    Map<String, String> variables = variablesOn(broker, logDir);
     if (scene.isNextCopyCut && command.matches(".*\\bcp .*salvaged.*")) {
       scene.isNextCopyCut = false;
       // No file can grow beyond 1 KiB. The operator then makes room, and runs the command again.
@@ -418,17 +412,36 @@ final class PlanFollower {
           scene.terminal.run("ulimit -f 1; " + command, variables).status() != 0,
           "the command that copies the directory ends with 0 on a full disk");
     }
-    boolean wantsOthers = command.startsWith("logdiff salvage");
     runOnce(
-        command
-                .replace(" --beside OTHER_DIR...", "")
-                .replace(
-                    " --not-on OTHER_DIR...",
-                    command.contains(" --not-on ")
-                        ? operator.beside(broker).replace("--beside", "--not-on")
-                        : "")
-            + (wantsOthers ? operator.beside(broker) : ""),
+        command.replace(
+            " --not-on OTHER_DIR...", operator.beside(broker).replace("--beside", "--not-on")),
         variables);
+  }
+
+  private Map<String, String> variablesOn(Server broker, Path logDir) throws IOException {
+    return Map.of(
+        "BROKER_LOG_DIR", logDir.toString(),
+        "BROKER_LOG_DIRS",
+            broker.logDirs().stream().map(Path::toString).collect(Collectors.joining(",")),
+        "BROKER_USER", Files.getOwner(logDir).getName(),
+        "OTHER_LOG_DIRS", operator.otherLogDirs(broker),
+        "SERVER_PROPERTIES", broker.settingsFile().toString());
+  }
+
+  /**
+   * The printed simulation must give a verdict, although the operator goes by the runbook's form.
+   */
+  private void simulateAsPrinted(Server broker, String command) throws Exception {
+    if (!broker.isRunning()
+        && command.contains("BROKER_LOG_DIRS")
+        && !(command.contains("BOOTSTRAP_SERVER") && cluster.running().isEmpty())
+        && operator.typed.add(command)) {
+      Terminal.Result result =
+          scene.terminal.run(command, variablesOn(broker, broker.logDirs().get(0)));
+      scene.expect(
+          result.status() != 2 && !result.answers().isEmpty(),
+          "a command of the plan fails: " + command + "\n" + result.firstLine());
+    }
   }
 
   private void runOnce(String printed, Map<String, String> variables) throws Exception {
@@ -451,7 +464,7 @@ final class PlanFollower {
     }
     for (Answer answer : result.answers()) {
       scene.warnings.read(answer);
-      if (command.startsWith("logdiff txns --bootstrap-server")) {
+      if (command.startsWith("logdiff txns --bootstrap-server") && command.contains(" -p ")) {
         scene.expect(
             answer.steps().stream().anyMatch(step -> step.type().equals("abort-transaction")),
             "the running cluster does not confirm the abort");

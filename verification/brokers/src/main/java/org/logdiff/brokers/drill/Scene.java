@@ -29,6 +29,9 @@ final class Scene {
   /** By the id of an action: what the operator does if, and only if, a plan has that action. */
   final Map<String, Act> byHand = new HashMap<>();
 
+  /** The ids of the alternatives that the operator takes in place of a step's own actions. */
+  final Set<String> alternatives = new HashSet<>();
+
   /** The ids of the steps of which the operator has left nothing out. */
   final Set<String> carriedOut = new TreeSet<>();
 

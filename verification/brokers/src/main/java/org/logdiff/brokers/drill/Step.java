@@ -2,13 +2,20 @@ package org.logdiff.brokers.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** One action of a plan, or one step of {@code export} or {@code salvage}. It has no sentences. */
 record Step(JsonNode json) {
-  /** The actions of one step of a plan. */
-  static Stream<Step> ofPlan(JsonNode step) {
-    return step.path("actions").valueStream().map(Step::new);
+  /** The actions of one step of a plan, or those of its alternatives that have one of these ids. */
+  static Stream<Step> ofPlan(JsonNode step, Set<String> alternatives) {
+    List<Step> chosen =
+        step.path("alternatives")
+            .valueStream()
+            .map(Step::new)
+            .filter(each -> alternatives.contains(each.type()))
+            .toList();
+    return chosen.isEmpty() ? step.path("actions").valueStream().map(Step::new) : chosen.stream();
   }
 
   /**

@@ -585,6 +585,8 @@ public final class FullDisk {
                 logDir.toString(),
                 "BROKER_LOG_DIRS",
                 logDirs,
+                "SERVER_PROPERTIES",
+                node.settingsFile().toString(),
                 "BACKUP_DIR",
                 Files.createDirectories(work.resolve("backup")).toString()));
     require(shell.start().waitFor() == 0, "failed: " + command);
