@@ -132,10 +132,10 @@ class OperationsTest {
     assertEquals(
         List.of(
             "2 stop kafka2=2",
-            "4 simulate-start kafka2=2",
-            "7 wait-until-out-of-isr-and-elr kafka2=2",
-            "9 start kafka2=2",
-            "9 wait-until-in-isr kafka2=2"),
+            "3 simulate-start kafka2=2",
+            "6 wait-until-out-of-isr-and-elr kafka2=2",
+            "8 start kafka2=2",
+            "8 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-on-disk"));
     assertEquals(
         List.of("4 wait-until-directory-dropped kafka2=2", "7 wait-until-in-isr kafka2=2"),
