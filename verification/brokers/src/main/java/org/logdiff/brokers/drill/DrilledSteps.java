@@ -51,9 +51,21 @@ public final class DrilledSteps {
           4.4/disk-fills-slowly@1             write-to-roll limit-compaction-lag move-foreign-files
           4.4/disk-fills-slowly@1             delete-records enable-deletion
           4.4/running-with-wrong-replica@1    rebuild-by-reassignment check-consumer-groups
-          4.4/running-with-wrong-replica@1    write-for-consumers
+          4.4/running-with-wrong-replica@1    write-for-consumers widen-isr
           4.4-jbod/move-throttled@1           finish-log-dir-move
           4.4/power-failure@1                 elect-complete-replica
+          4.4/power-failure-on-both@1         copy-log-tails
+          4.4/stopped-with-uncommitted-tail@1 start-in-order
+          4.4/follower-falls-behind@1         catch-up finish-purge
+          4.4/retention-lowered-thrice@1      move-deleted-segments turn-retention-off raise-retention
+          4.4/wrong-files-restored@1          restore-segment-from-backup move-directory-of-other-topic
+          4.4/wrong-files-restored@1          write-cluster-id
+          4.4/metadata-files-damaged@1        replace-metadata-snapshot replace-metadata-log restore-quorum
+          4.4/stopped-during-transaction@1    start-leaders-first
+          4.4/careless-maintenance@1          use-last-release find-missing-segments move-bootstrap-checkpoint
+          4.4/careless-maintenance@1          check-stray-directories restore-permissions
+          4.4/housekeeping-switched-off@1     enable-cleaner resume-metadata-snapshots
+          4.4-tiered/local-segments-stay@1    resume-uploads limit-local-bytes correct-producer-clock
           3.9/log-end-compacted-away@1        append-record
           3.9-zk/migration-skipped@1          migrate-first
           """);
@@ -78,15 +90,9 @@ public final class DrilledSteps {
       List.of(
           """
           write-keys write-tombstones choose-values resend-keys restore-stuck-consumers
-          copy-log-tails finish-purge start-in-order start-leaders-first restore-quorum
-          replace-metadata-log replace-metadata-snapshot move-bootstrap-checkpoint
-          write-cluster-id use-last-release enable-cleaner resume-uploads
-          resume-metadata-snapshots correct-wrong-outcomes ask-coordinator wait-for-transaction
-          keep-committed-transaction raise-retention turn-retention-off widen-isr catch-up
-          move-deleted-segments limit-local-bytes restore-permissions replace-voter
-          move-clean-shutdown-file move-directory-of-other-topic check-stray-directories
-          find-missing-segments restore-segment-from-backup choose-replica check-rewritten-keys
-          ask-about-lost-records correct-producer-clock find-outcome restore-isr check-coordinator
+          correct-wrong-outcomes ask-coordinator wait-for-transaction keep-committed-transaction
+          replace-voter move-clean-shutdown-file choose-replica check-rewritten-keys
+          ask-about-lost-records find-outcome restore-isr check-coordinator
           decide-before-coordinator commit-before-coordinator commit-later-transaction
           keep-shared-producer finish-two-phase-commit check-later-marker
           """

@@ -138,6 +138,23 @@ final class LogFiles {
         .toList();
   }
 
+  /**
+   * Moves files into a new folder.
+   *
+   * @return what puts them back
+   */
+  static Scene.Act moveAway(List<Path> files, Path parent) throws IOException {
+    Path folder = Files.createTempDirectory(parent, "moved");
+    for (Path file : files) {
+      Files.move(file, folder.resolve(file.getFileName()));
+    }
+    return () -> {
+      for (Path file : files) {
+        Files.move(folder.resolve(file.getFileName()), file);
+      }
+    };
+  }
+
   static List<Batch> batches(Path segment) throws IOException {
     ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
     List<Batch> batches = new ArrayList<>();

@@ -53,7 +53,20 @@ enum Mishaps {
   DISK_FILLS_SLOWLY(DiskFillsSlowly::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
   RUNNING_WITH_WRONG_REPLICA(
       RunningWithWrongReplica::new, Need.NEWEST_PLAIN, Need.PEER, Need.RUNNING, Need.ALONE),
-  POWER_FAILURE(PowerFailure::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  POWER_FAILURE(() -> new PowerFailure(false), Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  POWER_FAILURE_ON_BOTH(() -> new PowerFailure(true), Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  STOPPED_WITH_UNCOMMITTED_TAIL(
+      StoppedWithUncommittedTail::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  FOLLOWER_FALLS_BEHIND(FollowerFallsBehind::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  RETENTION_LOWERED_THRICE(RetentionLoweredThrice::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  WRONG_FILES_RESTORED(WrongFilesRestored::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  STOPPED_DURING_TRANSACTION(
+      StoppedDuringTransaction::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  METADATA_FILES_DAMAGED(MetadataFilesDamaged::new, Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
+  CARELESS_MAINTENANCE(CarelessMaintenance::new, Need.NEWEST_PLAIN, Need.ALONE),
+  HOUSEKEEPING_SWITCHED_OFF(
+      HousekeepingSwitchedOff::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
+  LOCAL_SEGMENTS_STAY(LocalSegmentsStay::new, Need.TIERED, Need.FROM_4_0, Need.RUNNING, Need.ALONE),
   LOG_DIRS_LITTERED(LogDirsLittered::new, Need.FROM_4_0, Need.JBOD, Need.ALONE),
   NODE_MISCONFIGURED(NodeMisconfigured::new, Need.FROM_4_0, Need.JBOD, Need.ALONE),
   DERIVED_FILES_WRONG(DerivedFilesWrong::new, Need.NEWEST_PLAIN, Need.ALONE),

@@ -19,6 +19,8 @@ final class OffsetsPartitionsAdded implements Mishap {
   /** Both hash to the second of two partitions. */
   private static final List<String> GROUPS = List.of("a", "-Bob's $group");
 
+  private static final long READ_ON = 100;
+
   private final Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
 
   @Override
@@ -54,6 +56,20 @@ final class OffsetsPartitionsAdded implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
+    // After logdiff's run, the groups read on in one partition, and must not be set back there.
+    scene.byHand.put(
+        "commit-offsets-again",
+        () -> {
+          for (String group : GROUPS) {
+            scene
+                .cluster
+                .admin()
+                .alterConsumerGroupOffsets(group, Map.of(ORDERS, new OffsetAndMetadata(READ_ON)))
+                .all()
+                .get();
+            committed.get(group).put(ORDERS, READ_ON);
+          }
+        });
     operator.follow(operator.ask("check " + operator.allLogDirs() + " --plan"));
   }
 

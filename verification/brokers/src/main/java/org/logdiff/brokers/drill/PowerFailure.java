@@ -1,29 +1,58 @@
 package org.logdiff.brokers.drill;
 
 import static org.logdiff.brokers.drill.PreparedClusters.INVOICES;
+import static org.logdiff.brokers.drill.PreparedClusters.PROFILES;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.server.Server;
 
 /** Both brokers die at once, and broker 1 loses acknowledged batches that it has not flushed. */
 final class PowerFailure implements Mishap {
+  private final boolean hitsBoth;
+
+  /**
+   * @param hitsBoth whether broker 2 loses batches of another partition, so that neither broker may
+   *     start first
+   */
+  PowerFailure(boolean hitsBoth) {
+    this.hitsBoth = hitsBoth;
+  }
+
   @Override
   public void whileRunning(Scene scene) throws Exception {
     Cluster cluster = scene.cluster;
+    Server peer = cluster.peers().get(0);
     cluster.startAll();
-    try (Application application = scene.application()) {
-      application.write(INVOICES, 10);
+    write(scene, INVOICES, peer);
+    if (hitsBoth) {
+      write(scene, PROFILES, cluster.broker);
     }
-    String stored = INVOICES.topic() + " 0 " + scene.ledger.of(INVOICES).size();
-    Path checkpoint = cluster.peers().get(0).home().resolve("replication-offset-checkpoint");
-    cluster.await(
-        "the high watermark is stored", () -> Files.readAllLines(checkpoint).contains(stored));
     for (Server broker : cluster.brokers) {
       cluster.crash(broker);
     }
-    LogFiles.Batch lost = LogFiles.lastBatch(cluster.broker, INVOICES);
+    loseLastBatch(cluster.broker, INVOICES);
+    if (hitsBoth) {
+      loseLastBatch(peer, PROFILES);
+    }
+  }
+
+  private static void write(Scene scene, TopicPartition partition, Server witness)
+      throws Exception {
+    try (Application application = scene.application()) {
+      application.write(partition, 10);
+    }
+    String stored = partition.topic() + " 0 " + scene.ledger.of(partition).size();
+    Path checkpoint = witness.home().resolve("replication-offset-checkpoint");
+    scene.cluster.await(
+        "the high watermark is stored", () -> Files.readAllLines(checkpoint).contains(stored));
+  }
+
+  private static void loseLastBatch(Server broker, TopicPartition partition) throws IOException {
+    LogFiles.Batch lost = LogFiles.lastBatch(broker, partition);
     Files.write(lost.file(), Arrays.copyOf(Files.readAllBytes(lost.file()), lost.position()));
   }
 

@@ -26,16 +26,7 @@ final class RetentionLowered implements Mishap {
     partition = scene.take(EVENTS, ARCHIVE, ORDERS, PAYMENTS);
     cluster.stop(List.of(cluster.broker)); // another mishap may run it without retention
     cluster.startAll();
-    cluster.configure(partition.topic(), "retention.ms=1000");
-    for (TopicPartition each : cluster.partitions().keySet()) {
-      if (each.topic().equals(partition.topic())) {
-        cluster.await(
-            "retention has emptied " + each,
-            () ->
-                LogFiles.segments(cluster.broker, each).stream()
-                    .allMatch(segment -> segment.toFile().length() == 0));
-      }
-    }
+    empty(cluster, partition.topic());
     if (isPutBack) {
       putBack(scene);
     }
@@ -47,6 +38,19 @@ final class RetentionLowered implements Mishap {
             putBack(scene);
           }
         });
+  }
+
+  static void empty(Cluster cluster, String topic) throws Exception {
+    cluster.configure(topic, "retention.ms=1000");
+    for (TopicPartition each : cluster.partitions().keySet()) {
+      if (each.topic().equals(topic)) {
+        cluster.await(
+            "retention has emptied " + each,
+            () ->
+                LogFiles.segments(cluster.broker, each).stream()
+                    .allMatch(segment -> segment.toFile().length() == 0));
+      }
+    }
   }
 
   private void putBack(Scene scene) throws Exception {
