@@ -82,6 +82,8 @@ final class WatchedKeys {
   /** Reads up to the present end of the log. A record of an aborted transaction does not count. */
   void catchUp() throws IOException {
     Leaders leaders = session.leaders();
+    // In this order, only an open transaction can leave the last stable offset below the end.
+    long end = session.endOffsetFrom(partition, Math.max(stableOffset, checkedOffset));
     long stable = leaders.endOffset(partition, IsolationLevel.READ_COMMITTED);
     leaders.read(
         partition,
@@ -91,7 +93,7 @@ final class WatchedKeys {
         (offset, message) -> note(offset, message, true));
     stableOffset = Math.max(stableOffset, stable);
     long from = Math.max(stableOffset, checkedOffset);
-    checkedOffset = session.endOffsetFrom(partition, from);
+    checkedOffset = Math.max(end, stableOffset);
     leaders.read(
         partition,
         IsolationLevel.READ_UNCOMMITTED,

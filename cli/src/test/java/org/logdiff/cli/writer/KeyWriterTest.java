@@ -55,6 +55,12 @@ class KeyWriterTest {
   }
 
   @Test
+  void aRecordThatArrivesDuringADryRunIsNotTakenForAnOpenTransaction() throws IOException {
+    leaders.afterStableOffset = () -> produce("live", "new", Fate.COMMITTED);
+    WriterRun.of(leaders, folder, "dry-run", ROWS).ends(0, "It would write 1 value and 1 deletion");
+  }
+
+  @Test
   void aKeyInAnOpenTransactionIsWrittenOnlyAfterAnAbort() throws IOException {
     produce("live", null, Fate.COMMITTED);
     produce("gone", "new", Fate.OPEN);

@@ -38,6 +38,7 @@ public final class ModelLeaders implements Leaders {
   public BiConsumer<String, Message> afterAppend = (topic, message) -> {};
   public Consumer<Map<TopicPartition, List<Integer>>> controller = lists -> {};
   final Map<String, String> settings = new HashMap<>();
+  Runnable afterStableOffset = () -> {};
   Runnable whileWaiting = () -> {};
   boolean losesAcknowledgements;
   long logStartOffset;
@@ -60,6 +61,13 @@ public final class ModelLeaders implements Leaders {
   public void skipTo(String topic, long offset) {
     while (log(topic).size() < offset) {
       log(topic).add(new Entry(null, Fate.COMMITTED));
+    }
+  }
+
+  /** As a cleaner does. */
+  public void remove(String topic, long offset) {
+    if (offset < log(topic).size()) {
+      log(topic).set((int) offset, new Entry(null, Fate.COMMITTED));
     }
   }
 
@@ -114,10 +122,16 @@ public final class ModelLeaders implements Leaders {
 
   @Override
   public long endOffset(TopicPartition partition, IsolationLevel isolation) {
-    return log(partition.topic()).stream()
-        .limit(highWatermark)
-        .takeWhile(each -> isolation == IsolationLevel.READ_UNCOMMITTED || each.fate() != Fate.OPEN)
-        .count();
+    long end =
+        log(partition.topic()).stream()
+            .limit(highWatermark)
+            .takeWhile(
+                each -> isolation == IsolationLevel.READ_UNCOMMITTED || each.fate() != Fate.OPEN)
+            .count();
+    if (isolation == IsolationLevel.READ_COMMITTED) {
+      afterStableOffset.run();
+    }
+    return end;
   }
 
   @Override
