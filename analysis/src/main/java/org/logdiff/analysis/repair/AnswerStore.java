@@ -39,7 +39,14 @@ public final class AnswerStore {
     /** Released stores may have this bit set. */
     UNUSED,
     /** The last answer is a list that may have the key in another spelling, or may be cut short. */
-    OPEN_IN_LIST
+    OPEN_IN_LIST,
+    /**
+     * A run has seen a newer record of the key that was no tombstone of the repair. If the log has
+     * no newer record any more, a producer has deleted the key.
+     */
+    HAD_NEWER_RECORD,
+    /** A list has kept the key from being put back, and nothing has changed the key since. */
+    SPARED_BY_LIST
   }
 
   private final int size;

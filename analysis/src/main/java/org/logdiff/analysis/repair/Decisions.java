@@ -63,7 +63,8 @@ public final class Decisions {
     Optional<Decision> chosen = store.chosen(key);
     if (chosen.isPresent() || store.has(key, Mark.EXISTS)) {
       if (contradictsList(key, chosen.filter(Decision::deletes).isPresent())) {
-        return Ruling.undecided(Ground.LIST_AGAINST_TABLE);
+        return Ruling.undecided(
+            isPutBack(key) ? Ground.LIST_AGAINST_PUT_BACK : Ground.LIST_AGAINST_TABLE);
       }
       return chosen
           .map(each -> Ruling.of(each, isPutBack(key) ? Ground.PUT_BACK : Ground.TABLE))
@@ -231,6 +232,16 @@ public final class Decisions {
     choose(key, Optional.of(decision), true);
   }
 
+  /** As one of all keys. That does not overrule a list which has stopped an earlier put-back. */
+  void undo(SavedKey key, Decision decision) {
+    if (store.has(key, Mark.SPARED_BY_LIST)) {
+      store.choose(key, Optional.of(decision));
+      store.set(key, Mark.PUT_BACK, true);
+    } else {
+      putBack(key, decision);
+    }
+  }
+
   public boolean isPutBack(SavedKey key) {
     return store.has(key, Mark.PUT_BACK);
   }
@@ -245,6 +256,7 @@ public final class Decisions {
     store.set(key, Mark.LISTED, false);
     store.set(key, Mark.UNLISTED, false);
     store.set(key, Mark.OPEN_IN_LIST, false);
+    store.set(key, Mark.SPARED_BY_LIST, false);
   }
 
   /**
@@ -256,6 +268,7 @@ public final class Decisions {
     if (isPutBack(key) && isListed.equals(store.chosen(key).map(Decision::deletes))) {
       store.choose(key, Optional.empty());
       store.set(key, Mark.PUT_BACK, false);
+      store.set(key, Mark.SPARED_BY_LIST, true);
     }
     if (isListed.orElse(false)) {
       store.set(key, Mark.ONCE_KEPT, true);

@@ -146,6 +146,12 @@ public final class Gate {
 
   private void remember(KeyChange change, Decision decision) {
     SavedKey key = change.key();
+    if (store.isReversedBy(key, decision)) {
+      store.set(key, Mark.SPARED_BY_LIST, false);
+    }
+    if (change.means() == Means.WRITE && decision.deletes()) {
+      store.set(key, Mark.HAD_NEWER_RECORD, false);
+    }
     store.release(key, decision, change.today());
     store.set(key, Mark.REMOVED, decision.deletes() || store.has(key, Mark.REMOVED));
   }
@@ -197,8 +203,9 @@ public final class Gate {
   /** Where the newer record may be a script's own, the writer decides by its journal. */
   private boolean isSuperseded(SavedKey key) {
     PresentLogs present = logs.filter(each -> each.hasNewerRecord(key)).orElse(null);
-    if (present == null
-        || (store.has(key, Mark.WRITTEN) && decisions.of(key).decision().isPresent())) {
+    if (present == null) {
+      return logs.isPresent() && store.has(key, Mark.HAD_NEWER_RECORD);
+    } else if (store.has(key, Mark.WRITTEN) && decisions.of(key).decision().isPresent()) {
       return false;
     }
     boolean mayBeOwn =
@@ -253,6 +260,10 @@ public final class Gate {
     SavedKey key = change.key();
     Ruling ruling = change.ruling();
     boolean isWritten = change.means() == Means.WRITE;
+    if (change.means() == Means.SUPERSEDED
+        && logs.filter(each -> each.hasNewerRecord(key) && !each.mayBeOfWriter(key)).isPresent()) {
+      store.set(key, Mark.HAD_NEWER_RECORD, true);
+    }
     restsOnLogs |=
         isWritten
             || !EnumSet.of(

@@ -27,6 +27,7 @@ public record Ruling(Optional<Decision> decision, Ground ground) {
     LIST_AGAINST_TABLE,
     LIST_AGAINST_COMPARISON,
     BACKUP_AGAINST_PLAN,
+    LIST_AGAINST_PUT_BACK,
     /** A list that could overrule a put-back or a statement cannot decide the key. */
     OPEN_IN_LIST
   }

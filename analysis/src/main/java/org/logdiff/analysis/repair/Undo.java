@@ -35,7 +35,7 @@ public final class Undo {
             (recorded.contains(key.partitionName())
                     ? byRecord(decisions, key)
                     : logs.flatMap(each -> byLogs(each, key)))
-                .ifPresent(each -> decisions.putBack(key, each));
+                .ifPresent(each -> decisions.undo(key, each));
           }
         });
   }

@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.repair.AnswerStore.Mark;
 import org.logdiff.format.batch.Record;
 
-/** Checks in fresh copies that every replica serves what was decided, or a newer record. */
+/**
+ * Checks in fresh copies that every replica serves what was decided, or a newer record. It notes in
+ * the store which keys the writer has left with a record that is no tombstone of its own.
+ */
 public final class Verification {
   private static final int MOST_NAMED = 10;
 
@@ -33,6 +37,8 @@ public final class Verification {
   private final long[] openOffsets;
   private final Served[] served;
   private final BitSet newer = new BitSet();
+  private final BitSet hadNewer = new BitSet();
+  private final BitSet hasNewer = new BitSet();
   private final BitSet wrong = new BitSet();
   private final Map<Integer, String> examples = new HashMap<>();
   private long count;
@@ -72,6 +78,13 @@ public final class Verification {
         }
       }
     }
+    AnswerStore store = decisions.store();
+    decisions.forEach(
+        key -> {
+          if (hasNewer.get(key.number()) && store.has(key, Mark.WRITTEN)) {
+            store.set(key, Mark.HAD_NEWER_RECORD, true);
+          }
+        });
     report();
   }
 
@@ -81,6 +94,7 @@ public final class Verification {
         .add(key.number());
     wantedDigests[key.number()] = decision.digest(key);
     sinceOffsets[key.number()] = key.sinceOffset();
+    hadNewer.set(key.number(), decisions.store().has(key, Mark.HAD_NEWER_RECORD));
     openOffsets[key.number()] =
         key.versions().stream()
             .filter(SavedKey.Version::isOpen)
@@ -93,7 +107,8 @@ public final class Verification {
   private void checkReplica(String partition, int broker, int[] keys, SavedIndex index)
       throws IOException {
     for (int key : keys) {
-      served[key] = wantedDigests[key] == 0 ? Served.DECIDED : Served.OTHER;
+      Served withoutRecord = hadNewer.get(key) ? Served.NEWER : Served.OTHER;
+      served[key] = wantedDigests[key] == 0 ? Served.DECIDED : withoutRecord;
     }
     copies.read(
         partition,
@@ -103,6 +118,9 @@ public final class Verification {
           int key = index.numberOf(partition, record.key().orElseThrow());
           if (key < 0 || served[key] == Served.STUCK) {
             return;
+          }
+          if (isCommitted && record.offset() >= sinceOffsets[key]) {
+            hasNewer.set(key, record.value().isPresent() || wantedDigests[key] != 0);
           }
           if (!isCommitted) {
             served[key] = record.offset() <= openOffsets[key] ? Served.STUCK : served[key];

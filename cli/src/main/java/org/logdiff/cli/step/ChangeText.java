@@ -244,6 +244,8 @@ final class ChangeText {
       case LIST_AGAINST_TABLE -> "the list contradicts the table";
       case LIST_AGAINST_COMPARISON -> "the list contradicts what the comparison has proven";
       case BACKUP_AGAINST_PLAN -> "the backup contradicts the plan";
+      case LIST_AGAINST_PUT_BACK ->
+          "an earlier list has kept the key from being put back. Give a list again, or the filled table";
       case OPEN_IN_LIST ->
           "the list cannot show whether the key exists. Give the filled table without the list, or a whole list with all keys in hex";
     };

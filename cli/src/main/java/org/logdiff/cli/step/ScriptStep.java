@@ -310,6 +310,10 @@ public final class ScriptStep extends ConsoleCommand {
           "Nothing is rebuilt or written until this change is approved. Review its file, and then run the script again with %s=%s in its environment."
               .formatted(APPROVAL_VARIABLE, gate.code()));
     }
+    save(decisions);
+  }
+
+  private void save(Decisions decisions) throws IOException {
     DurableFiles.publish(
         Files.write(Path.of(store + ".new"), decisions.store().bytes()),
         store.toAbsolutePath(),
@@ -362,5 +366,6 @@ public final class ScriptStep extends ConsoleCommand {
             .map(line -> line.split(" ", -1))
             .collect(Collectors.toMap(fields -> fields[0], fields -> Long.valueOf(fields[1])));
     new Verification(decisions, copies(), this::say).check(wanted(decisions), expiredOffsets);
+    save(decisions);
   }
 }

@@ -96,9 +96,15 @@ final class MockIncident implements AutoCloseable {
     (value == null ? deleted : live).add(key);
   }
 
-  /** Deletes a key, and lets the cleaners remove its value and its tombstone. */
+  /** Deletes a key, and lets the cleaners remove all its records. */
   void deleteAndCompact(String key) {
-    log.remove(2, disputed.indexOf(key));
+    records.forEach(
+        (offset, record) -> {
+          if (record.getKey().equals(key)) {
+            List.of(1, 2, 3).forEach(broker -> log.remove(broker, offset));
+            cluster.leaders.remove("foo", offset);
+          }
+        });
     log.skipOffset();
     live.remove(key);
     produce("1", "value");
