@@ -457,6 +457,7 @@ public final class CompareCommand extends ConsoleCommand {
             recipe.json(console.view(), shown.report(), redaction),
             keys,
             console.brokerNames())
+        .with(console.printable().inputs())
         .listing(maxKeys);
   }
 
@@ -549,6 +550,7 @@ public final class CompareCommand extends ConsoleCommand {
                             stateFile,
                             keys.decoder(),
                             schemas.absoluteArguments())
+                        .with(console.printable().inputs())
                         .render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown, keys.decoder());

@@ -11,7 +11,7 @@ import org.logdiff.analysis.plan.words.Shell;
 /**
  * The directories or the cluster that a run was given. They take the place of {@link Command#DIRS}
  * and {@link Command#ALL_BROKERS} in the commands that people read. JSON keeps the placeholders,
- * because it must not depend on where the evidence lies.
+ * because it must not depend on where the evidence lies, and so do the scripts.
  */
 public final class GivenInputs {
   /** Leaves the placeholders in place, as under {@code --redact}. */
@@ -80,17 +80,13 @@ public final class GivenInputs {
   }
 
   /** The command with the inputs in place of its placeholder, if it has one. */
-  public Pasted in(Command command) {
+  public Pasted in(Command general) {
+    Command command = stating(general);
     List<String> parts = new ArrayList<>(command.parts());
     int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
     boolean hasCluster = options.stream().anyMatch(option -> option.name().equals(CLUSTER));
-    String[] words = parts.get(0).split(" ", -1);
-    String name = words.length > 1 ? words[1] : "compare";
-    if (place < 0
-        && parts.stream().anyMatch(part -> part.startsWith(CLUSTER + " \"$"))
-        && words[0].equals("logdiff")) {
-      return new Pasted(command.and(statementsFor(name, parts)), Optional.empty());
-    } else if (place < 0 || (directories.isEmpty() && !hasCluster)) {
+    String name = nameOf(command);
+    if (place < 0 || (directories.isEmpty() && !hasCluster)) {
       return new Pasted(command, Optional.empty());
     }
     boolean fetches = hasCluster && takes.test(name, CLUSTER);
@@ -113,21 +109,40 @@ public final class GivenInputs {
         .filter(option -> !STATEMENTS.contains(option.name()) && takes.test(name, option.name()))
         .map(Option::text)
         .forEach(inputs::add);
-    inputs.addAll(statementsFor(name, parts));
     parts.addAll(place, inputs);
     return new Pasted(new Command(parts), note);
   }
 
-  /** None for a command that asks for a statement, or has one. */
-  private List<String> statementsFor(String name, List<String> parts) {
+  /**
+   * A command of logdiff that reads the evidence or the cluster, with the operator's statements.
+   * One that asks for a statement, or has one, stays as it is.
+   */
+  public Command stating(Command command) {
+    List<String> parts = new ArrayList<>(command.parts());
+    int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
+    boolean fetches =
+        parts.get(0).startsWith("logdiff")
+            && parts.stream().anyMatch(part -> part.startsWith(CLUSTER + " \"$"));
     boolean states =
         parts.stream()
             .anyMatch(
                 part -> part.equals("ANSWER") || STATEMENTS.stream().anyMatch(part::startsWith));
-    return options.stream()
-        .filter(option -> !states && STATEMENTS.contains(option.name()))
-        .filter(option -> takes.test(name, option.name()))
-        .map(Option::text)
-        .toList();
+    List<String> stated =
+        options.stream()
+            .filter(option -> STATEMENTS.contains(option.name()))
+            .filter(option -> !states && (place >= 0 || fetches))
+            .filter(option -> takes.test(nameOf(command), option.name()))
+            .map(Option::text)
+            .toList();
+    if (place < 0 || stated.isEmpty()) {
+      return command.and(stated);
+    }
+    parts.addAll(place + 1, stated);
+    return new Command(parts);
+  }
+
+  private static String nameOf(Command command) {
+    String[] words = command.parts().get(0).split(" ", -1);
+    return words.length > 1 ? words[1] : "compare";
   }
 }

@@ -346,7 +346,10 @@ public final class RiskCommand extends ConsoleCommand {
         output.write(
             console,
             json ->
-                JsonDocument.write(RiskJson.of(result, tool, keys), console.brokerNames(), json),
+                JsonDocument.write(
+                    RiskJson.of(result, tool, keys, console.printable().inputs()),
+                    console.brokerNames(),
+                    json),
             FormOptions.endingWithVerdict(
                 console,
                 text ->

@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.UnreadTombstones;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.KeyJson;
@@ -39,7 +40,8 @@ public record RiskJson(
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-risk/1";
 
-  public static RiskJson of(Result<RiskReport> result, ToolJson tool, KeyDisclosure keys) {
+  public static RiskJson of(
+      Result<RiskReport> result, ToolJson tool, KeyDisclosure keys, GivenInputs inputs) {
     RiskReport report = result.report();
     return new RiskJson(
         SCHEMA,
@@ -49,7 +51,7 @@ public record RiskJson(
         report.partitions().stream()
             .map(partition -> PartitionRiskJson.of(partition, report.atMs(), keys))
             .toList(),
-        PlanJson.of(result.plan(), keys),
+        PlanJson.of(result.plan(), keys, inputs),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

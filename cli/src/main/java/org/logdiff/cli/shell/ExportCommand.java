@@ -129,6 +129,7 @@ final class ExportCommand extends SessionCommand {
                               .json(session().view(), whole.getValue().report(), Redaction.NONE),
                           KeyDisclosure.of(session().settings().showsKeys()),
                           session().comparedNames())
+                      .with(session().printableForFindings().inputs())
                       .listing(whole.getKey().request().listedFindings());
               if (isIncident) {
                 json.renderIncident(

@@ -263,7 +263,11 @@ public final class StartCommand extends ConsoleCommand {
     boolean isWritten =
         form.write(
             console,
-            json -> JsonDocument.write(StartJson.of(shown, tool), console.brokerNames(), json),
+            json ->
+                JsonDocument.write(
+                    StartJson.of(shown, tool, console.printable().inputs()),
+                    console.brokerNames(),
+                    json),
             FormOptions.endingWithVerdict(
                 console,
                 text ->

@@ -11,6 +11,7 @@ import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
@@ -37,7 +38,7 @@ public record StartJson(
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-start/1";
 
-  public static StartJson of(Result<StartReport> result, ToolJson tool) {
+  public static StartJson of(Result<StartReport> result, ToolJson tool, GivenInputs inputs) {
     StartReport report = result.report();
     return new StartJson(
         SCHEMA,
@@ -47,7 +48,7 @@ public record StartJson(
         report.brokers().stream().map(BrokerJson::of).toList(),
         report.quorum().stream().map(MetadataCopyJson::of).toList(),
         findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding)),
-        PlanJson.of(result.plan()),
+        PlanJson.of(result.plan(), KeyDisclosure.of(false), inputs),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         Stream.concat(

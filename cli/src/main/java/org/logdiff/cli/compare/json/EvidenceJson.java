@@ -9,6 +9,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
@@ -53,6 +54,7 @@ record EvidenceJson(
       RunJson run,
       RequestJson request,
       KeyDisclosure keys,
+      GivenInputs inputs,
       int mostKeys,
       SessionJson session,
       StateSummaryJson state,
@@ -87,7 +89,7 @@ record EvidenceJson(
               return PartitionJson.of(
                   p, result.partition(p.partition()), keys, mostKeys, ofFinding);
             }),
-        PlanJson.of(result.plan(), keys),
+        PlanJson.of(result.plan(), keys, inputs),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         session,

@@ -8,6 +8,7 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -23,6 +24,7 @@ public final class JsonRenderer {
   private final BrokerNames brokerNames;
   private int mostKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
   private Progress progress = Progress.NONE;
+  private GivenInputs inputs = GivenInputs.UNKNOWN;
 
   /** For a report that does not say what was requested. */
   public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -48,6 +50,12 @@ public final class JsonRenderer {
     return this;
   }
 
+  /** Has the plan's commands repeat the statements of a run. */
+  public JsonRenderer with(GivenInputs given) {
+    inputs = given;
+    return this;
+  }
+
   /** Shows how many partitions or findings have been written. */
   public JsonRenderer showing(Progress shown) {
     progress = shown;
@@ -63,7 +71,8 @@ public final class JsonRenderer {
       throws IOException {
     StateSummaryJson summary = state.map(StateSummaryJson::of).orElse(null);
     JsonDocument.write(
-        EvidenceJson.of(result, tool, run, request, keys, mostKeys, null, summary, progress),
+        EvidenceJson.of(
+            result, tool, run, request, keys, inputs, mostKeys, null, summary, progress),
         brokerNames,
         out);
   }
@@ -72,7 +81,8 @@ public final class JsonRenderer {
   public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
       throws IOException {
     JsonDocument.write(
-        EvidenceJson.of(result, tool, run, request, keys, mostKeys, session, null, progress),
+        EvidenceJson.of(
+            result, tool, run, request, keys, inputs, mostKeys, session, null, progress),
         brokerNames,
         out);
   }

@@ -38,6 +38,7 @@ import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.SaveWords;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -59,6 +60,7 @@ public final class PlanScript {
   private final Optional<Path> stateFile;
   private final RecordDecoder decoder;
   private final List<String> schemaOptions;
+  private GivenInputs inputs = GivenInputs.UNKNOWN;
 
   /**
    * A function with its arguments, and its rows.
@@ -102,9 +104,15 @@ public final class PlanScript {
     this.run = run;
   }
 
+  /** Has the commands that the script shows repeat the statements of a run. */
+  public PlanScript with(GivenInputs given) {
+    inputs = given;
+    return this;
+  }
+
   /** Writes it. Even without steps, it undoes what the scripts of earlier rounds have changed. */
   public ScriptedKeys render(Plan plan, Appendable out) throws IOException {
-    ScriptText script = new ScriptText(out);
+    ScriptText script = new ScriptText(out, inputs);
     KeyRows keyRows = new KeyRows(plan, decoder);
     Steps steps = new Steps(plan, keyRows, script);
     steps.collect();

@@ -19,6 +19,7 @@ import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Wrapping;
 import org.logdiff.cli.step.ScriptStep;
@@ -40,9 +41,18 @@ final class ScriptText {
   private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]+");
 
   private final Appendable out;
+  private final GivenInputs inputs;
   private final Printable printable = new Printable(false);
 
   ScriptText(Appendable out) throws IOException {
+    this(out, GivenInputs.UNKNOWN);
+  }
+
+  /**
+   * @param inputs has the statements that the commands for people repeat
+   */
+  ScriptText(Appendable out, GivenInputs inputs) throws IOException {
+    this.inputs = inputs;
     this.out = out;
     line("#!/usr/bin/env bash");
   }
@@ -90,7 +100,7 @@ final class ScriptText {
     for (Advice.Instruction instruction : advice.inFull().stream().filter(isShown).toList()) {
       Wrapping.of(instruction.text(), WIDTH - 2).forEach(line -> lines.add("  " + line));
       for (Command command : instruction.commands()) {
-        command.lines(WIDTH - 6).forEach(line -> lines.add("      " + line));
+        inputs.stating(command).lines(WIDTH - 6).forEach(line -> lines.add("      " + line));
       }
     }
     if (advice.risk() != null) {

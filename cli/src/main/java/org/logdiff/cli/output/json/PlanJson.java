@@ -22,18 +22,19 @@ import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** What to do, as data for programs. */
 public record PlanJson(
     List<PresentJson> partitions, List<StepJson> steps, Map<String, String> variables) {
 
-  /** Of a command that shows no keys. */
+  /** Of a command that shows no keys, and takes no statement. */
   public static PlanJson of(Plan plan) {
-    return of(plan, KeyDisclosure.of(false));
+    return of(plan, KeyDisclosure.of(false), GivenInputs.UNKNOWN);
   }
 
-  public static PlanJson of(Plan plan, KeyDisclosure keys) {
+  public static PlanJson of(Plan plan, KeyDisclosure keys, GivenInputs inputs) {
     return new PlanJson(
         plan.assessments().stream().filter(each -> !each.isLogDir()).map(PresentJson::of).toList(),
         plan.steps().stream()
@@ -41,8 +42,8 @@ public record PlanJson(
                 step ->
                     new StepJson(
                         PlanWords.title(step),
-                        ActionJson.of(step.inOrder(), keys),
-                        ActionJson.of(step.alternatives(), keys)))
+                        ActionJson.of(step.inOrder(), keys, inputs),
+                        ActionJson.of(step.alternatives(), keys, inputs)))
             .toList(),
         PlanWords.variables(plan));
   }
@@ -100,14 +101,14 @@ public record PlanJson(
       @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndoJson> undo) {
-    static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
+    static List<ActionJson> of(List<Action> actions, KeyDisclosure keys, GivenInputs inputs) {
       return actions.stream()
           .flatMap(action -> RebuildBatches.of(action).stream())
-          .map(action -> of(action, keys))
+          .map(action -> of(action, keys, inputs))
           .toList();
     }
 
-    private static ActionJson of(Action action, KeyDisclosure keys) {
+    private static ActionJson of(Action action, KeyDisclosure keys, GivenInputs inputs) {
       Advice advice = PlanWords.of(action);
       List<AskedKeys.Key> asked = AskedKeys.of(action);
       return new ActionJson(
@@ -122,7 +123,7 @@ public record PlanJson(
               .map(each -> new PreconditionJson(each.id(), PlanWords.of(each, action)))
               .toList(),
           advice.title(),
-          advice.instructions().stream().map(InstructionJson::of).toList(),
+          advice.instructions().stream().map(each -> InstructionJson.of(each, inputs)).toList(),
           advice.risk(),
           action.bytesToCopy().stream().boxed().findFirst().orElse(null),
           OperationJson.of(action.operations(), advice),
@@ -211,10 +212,10 @@ public record PlanJson(
       List<String> commands,
       @JsonInclude(JsonInclude.Include.NON_NULL) OperationJson.NodesJson hosts,
       @JsonInclude(JsonInclude.Include.NON_NULL) Path logDir) {
-    static InstructionJson of(Advice.Instruction instruction) {
+    static InstructionJson of(Advice.Instruction instruction, GivenInputs inputs) {
       return new InstructionJson(
           instruction.text(),
-          instruction.commands().stream().map(Command::text).toList(),
+          instruction.commands().stream().map(inputs::stating).map(Command::text).toList(),
           instruction.hosts() == null ? null : OperationJson.NodesJson.of(instruction.hosts()),
           instruction.logDir());
     }

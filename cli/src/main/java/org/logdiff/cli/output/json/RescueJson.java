@@ -17,6 +17,7 @@ import org.logdiff.analysis.rescue.Hole;
 import org.logdiff.analysis.rescue.SalvageReport;
 import org.logdiff.analysis.rescue.TopicExportReport;
 import org.logdiff.analysis.rescue.UnendedTransaction;
+import org.logdiff.cli.console.GivenInputs;
 
 /** What {@code export} and {@code salvage} report. */
 public final class RescueJson {
@@ -205,7 +206,9 @@ public final class RescueJson {
       RescueStep step = reviewed.action();
       return new StepJson(
           advice.title(),
-          advice.instructions().stream().map(PlanJson.InstructionJson::of).toList(),
+          advice.instructions().stream()
+              .map(each -> PlanJson.InstructionJson.of(each, GivenInputs.UNKNOWN))
+              .toList(),
           advice.risk(),
           step.id(),
           step instanceof RescueStep.OfSalvage salvage

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,20 +89,62 @@ class WayBackTest {
     assertTrue(incident.isRight(), run.said());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"no", "yes"})
+  void aSecondUndoRevivesNoKeyWhoseDeletionIsCompactedAway(String writes) throws Exception {
+    Run run = repair("script", writes + "\n");
+    incident.produce(incident.disputed.get(1), null);
+    incident.produce(incident.disputed.get(2), "newer");
+    incident.undo(run, ALL, "").ends(0);
+    // The first undo has skipped two of these keys, and has written the other.
+    incident.disputed.subList(0, 3).forEach(incident::deleteAndCompact);
+    int sent = incident.cluster.leaders.sent.size();
+
+    Run again = incident.undo(run, ALL, "approve\n").ends(0).never("needs an approval");
+
+    assertTrue(incident.isRight(), again.said());
+    assertEquals(sent, incident.cluster.leaders.sent.size());
+  }
+
   @Test
-  void eachPrintedComparisonRepeatsTheStatements() {
+  void aSecondUndoDoesNotOverruleTheListOfTheFirst() throws Exception {
+    Run run = repair("script", "no\n");
+    String key = incident.disputed.get(1);
+    incident.live.remove(key);
+    Path list = Files.writeString(incident.tools.file("list"), list());
+    incident.undo(run, ALL + " --decisions foo=" + list, "approve\n").ends(0);
+
+    Run again = incident.undo(run, ALL, "approve\n");
+
+    assertTrue(again.said().contains("an earlier list has kept the key"), again.said());
+    assertTrue(incident.isRight(), again.said());
+
+    incident.live.add(key);
+    Files.writeString(list, list());
+    Run corrected = incident.undo(run, ALL + " --decisions foo=" + list, "approve\n").ends(0);
+
+    assertTrue(incident.isRight(), corrected.said());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--plan", "--json=-", "--plan-script=-"})
+  void eachPrintedComparisonRepeatsTheStatements(String output) {
     String plan =
         incident
             .logdiff(
-                List.of(
-                    "--bootstrap-server", SERVER, "--away=2", "--no-unclean-election", "--plan"))
+                List.of("--bootstrap-server", SERVER, "--away=2", "--no-unclean-election", output))
             .out()
+            .replaceFirst("(?s)^\\{.*\n  \"plan\"", "")
             .replaceAll(" \\\\\n *", " ");
 
     List<String> comparisons =
-        plan.lines().map(String::strip).filter(line -> line.startsWith("logdiff --")).toList();
+        Pattern.compile("(?m)(^ *|\")logdiff (--b|DIR).*")
+            .matcher(plan)
+            .results()
+            .map(MatchResult::group)
+            .toList();
 
-    assertEquals(2, comparisons.size(), plan);
+    assertEquals(2, comparisons.size(), comparisons::toString);
     comparisons.forEach(each -> assertTrue(each.contains(" --away 2 --no-unclean-election"), each));
   }
 
