@@ -127,7 +127,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
     // A lost tombstone is proven by a replica without the value. A misdirected one leaves the value
     // on all.
     boolean isContradicted =
-        partition.acceptance().orElseThrow() == Ruling.Ground.COMPARISON
+        partition.acceptance().orElseThrow() != Ruling.Ground.CANDIDATES
             && !writtenSince.get(row)
             && versions.stream().allMatch(each -> each.value().isPresent());
     return new SavedKey(

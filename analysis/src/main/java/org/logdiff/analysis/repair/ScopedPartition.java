@@ -35,7 +35,9 @@ public record ScopedPartition(
 
   boolean hasListedDeletions() {
     return acceptance
-        .filter(each -> each == Ruling.Ground.COMPARISON || each == Ruling.Ground.CANDIDATES)
+        .filter(
+            Set.of(Ruling.Ground.COMPARISON, Ruling.Ground.STATEMENT, Ruling.Ground.CANDIDATES)
+                ::contains)
         .isPresent();
   }
 

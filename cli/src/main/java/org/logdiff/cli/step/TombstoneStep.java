@@ -52,7 +52,10 @@ final class TombstoneStep {
   TombstoneStep(Path work, String decidedBy, Consumer<String> out) throws IOException {
     this.work = work;
     this.out = out;
-    ground = decidedBy.endsWith("candidates") ? Ruling.Ground.CANDIDATES : Ruling.Ground.COMPARISON;
+    ground =
+        decidedBy.endsWith("candidates")
+            ? Ruling.Ground.CANDIDATES
+            : decidedBy.equals("statement") ? Ruling.Ground.STATEMENT : Ruling.Ground.COMPARISON;
     ScopeFile.rows(work.resolve("topics")).forEach(row -> topics.put(row[0], row));
     ScopeFile.rows(work.resolve("today"))
         .forEach(
@@ -79,7 +82,7 @@ final class TombstoneStep {
               new Gate.Request(true, hasJournal, false, keys::isNeeded));
       showNeedless(keys);
       show(gate, keys.path(), stem + ".change.csv");
-      if (ground == Ruling.Ground.COMPARISON) {
+      if (ground != Ruling.Ground.CANDIDATES) {
         writeSearched(gate.grownTopics());
       }
       release(gate, rows, keys);

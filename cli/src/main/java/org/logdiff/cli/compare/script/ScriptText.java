@@ -133,6 +133,9 @@ final class ScriptText {
   void identity(
       Collection<Assessment> compared, Collection<Assessment> partitions, List<String> accepted)
       throws IOException {
+    if (partitions.stream().anyMatch(Assessment::restsOnStatement)) {
+      line("KEYS_REST_ON=statement");
+    }
     line(
         "STREAMS_READERS="
             + word(

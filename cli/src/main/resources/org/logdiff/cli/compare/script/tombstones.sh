@@ -4,7 +4,7 @@
 # misdirected.sh changes these: whether a listed key counts in all partitions of its topic, how to
 # get a new script, and who has chosen the keys.
 watches_topics=false
-again='Compare again' decided_by=comparison
+again='Compare again' decided_by=${KEYS_REST_ON:-comparison}
 
 # Notes that a check has shown a fact. misdirected.sh writes nothing without the facts that it needs.
 established() { say "$1" >>"$work/facts"; }

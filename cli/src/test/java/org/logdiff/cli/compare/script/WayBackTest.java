@@ -51,7 +51,7 @@ class WayBackTest {
         script.equals("remedy")
             ? incident.tools.run(script, typed, SERVER)
             : incident.tools.run(script, typed, "--execute", SERVER);
-    run.ends(0);
+    run.ends(0, "It rests on your statement");
     assertFalse(incident.servedBy(2).contains(incident.disputed.get(0)), run.said());
     return run;
   }
