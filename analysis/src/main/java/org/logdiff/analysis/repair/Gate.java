@@ -43,6 +43,9 @@ public final class Gate {
   private boolean hasPassed;
   private boolean hasNewAnswers;
 
+  /** Whoever undoes an answer or a statement may not mean the keys that the files have decided. */
+  private boolean undoesUnproven;
+
   /**
    * @param logs empty if the replicas were not fetched
    * @throws BadInput if the logs have changed so that the change is not safe
@@ -53,6 +56,14 @@ public final class Gate {
     this.request = request;
     store = decisions.store();
     grownTopics = AddedPartitions.grownTopics(decisions);
+    if (request.writesAll()) {
+      decisions.forEach(
+          key ->
+              undoesUnproven |=
+                  decisions.isPutBack(key)
+                      && request.isWanted().test(key)
+                      && !isProvenByFiles(key));
+    }
     routes = new Routes(decisions, this::isSuperseded);
     forEach(this::examine);
   }
@@ -236,6 +247,8 @@ public final class Gate {
       return decisions.isProven(key) ? Concern.AGAINST_PROOF : Concern.AGAINST_PROPOSAL;
     } else if (ruling.ground() == Ground.PUT_BACK && decision.deletes()) {
       return Concern.UNDO_DELETES;
+    } else if (ruling.ground() == Ground.PUT_BACK && undoesUnproven && isProvenByFiles(key)) {
+      return Concern.AGAINST_PROOF;
     } else if (ruling.isOfOwners()
         && (store.isReversedBy(key, decision)
             || (decision.deletes() && store.has(key, Mark.ONCE_KEPT)))) {
@@ -254,6 +267,10 @@ public final class Gate {
       return Concern.NO_PROPOSAL;
     }
     return standing == Standing.UNCHECKED ? Concern.UNCHECKED : null;
+  }
+
+  private boolean isProvenByFiles(SavedKey key) {
+    return decisions.isProven(key) && decisions.ofComparison(key).ground() == Ground.COMPARISON;
   }
 
   private void examine(KeyChange change) throws BadInput {

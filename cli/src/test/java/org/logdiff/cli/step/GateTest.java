@@ -504,6 +504,21 @@ class GateTest {
   }
 
   @Test
+  void theUndoOfAnAnswerRevivesAProvenDeletionOnlyWithAnApproval() throws IOException {
+    save();
+    Files.writeString(
+        topic.saved,
+        Files.readString(topic.saved).replaceFirst("\"proven\":false", "\"proven\":true"));
+    topic.add(row("two", "delete"));
+    assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+
+    String said = topic.step(0, "decide", "--put-back-all", "--undo");
+
+    assertSays(said, "For 1 key, the answer contradicts what the comparison has proven");
+    assertTrue(topic.needsApproval());
+  }
+
+  @Test
   void aStatementDeletesNoKeyThatAListCannotDecide() throws IOException {
     save();
     topic.editSaved("\"proven\":false", "\"proven\":true,\"stated\":true");
