@@ -70,6 +70,20 @@ public final class GivenInputs {
     return new GivenInputs(directories, options, takes, () -> count);
   }
 
+  /**
+   * With the options as a report records them, so that its verification prints the same commands.
+   *
+   * @param recorded each as {@code --name} or {@code --name=value}
+   */
+  public GivenInputs withOptions(List<String> recorded) {
+    List<Option> read =
+        recorded.stream()
+            .map(word -> word.split("=", 2))
+            .map(parts -> new Option(parts[0], parts.length == 1 ? null : parts[1]))
+            .toList();
+    return new GivenInputs(directories, read, takes, brokers);
+  }
+
   List<String> directories() {
     return directories;
   }

@@ -90,6 +90,7 @@ final class NewComparison implements Verifier.Comparer {
     try {
       JsonRenderer renderer =
           new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret), names)
+              .with(console.printable().inputs().withOptions(request.repeatedOptions()))
               .listing(recipe.request().listedFindings());
       Result<ComparisonReport> chosen = Excerpt.of(shown, request.findings());
       if (isIncident) {

@@ -138,6 +138,11 @@ final class RecordedRequest {
         : texts(hasRequest() ? "/request/options" : "/tool/commandLine");
   }
 
+  /** The commands of a redacted report repeat no option. */
+  List<String> repeatedOptions() {
+    return document.path("isRedacted").booleanValue() ? List.of() : texts("/request/options");
+  }
+
   private List<String> texts(String pointer) {
     return document.at(pointer).valueStream().map(JsonNode::asText).toList();
   }

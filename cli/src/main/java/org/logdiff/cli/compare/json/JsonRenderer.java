@@ -52,7 +52,7 @@ public final class JsonRenderer {
 
   /** Has the plan's commands repeat the statements of a run. */
   public JsonRenderer with(GivenInputs given) {
-    inputs = given;
+    inputs = request == null ? given : given.withOptions(request.options());
     return this;
   }
 

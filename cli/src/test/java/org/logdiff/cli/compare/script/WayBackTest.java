@@ -145,7 +145,10 @@ class WayBackTest {
             .toList();
 
     assertEquals(2, comparisons.size(), comparisons::toString);
-    comparisons.forEach(each -> assertTrue(each.contains(" --away 2 --no-unclean-election"), each));
+    comparisons.forEach(
+        each ->
+            assertTrue(
+                each.contains(" --away 2") && each.contains(" --no-unclean-election"), each));
   }
 
   @Test
