@@ -42,14 +42,11 @@ final class RunningCopyCampaign {
 
   /** The repairs, and the questions whose answer gives one. */
   private static final Set<String> REPAIRS =
-      Set.of(
-          "rebuild-by-reassignment",
-          "rebuild-on-disk",
-          "decide",
-          "decide-keys",
-          "choose-values",
-          "choose-replica",
-          "salvage");
+      Set.of("rebuild-by-reassignment", "rebuild-on-disk", "decide", "decide-keys");
+
+  /** These lose data, so a copy that may be torn is no reason for them. */
+  private static final Set<String> LAST_RESORTS =
+      Set.of("salvage", "choose-values", "choose-replica");
 
   final List<String> violations = new ArrayList<>();
   final Map<String, Integer> counts = new TreeMap<>();
@@ -81,6 +78,10 @@ final class RunningCopyCampaign {
         result.partition("foo-0").assessment().replicas().stream()
             .filter(AssessedReplica::lacksSomething)
             .forEach(each -> violations.add(name + each.name() + " is " + each.state()));
+        result.plan().actions().stream()
+            .map(each -> each.type().id())
+            .filter(LAST_RESORTS::contains)
+            .forEach(each -> violations.add(name + "the plan has the step " + each));
         // The histories let a cleaner pause for days.
         report.findings().stream()
             .filter(each -> each.kind() != FindingKind.STALLED_CLEANER)
@@ -107,7 +108,10 @@ final class RunningCopyCampaign {
     }
   }
 
-  /** If the second copy is not green, its plan has a repair, and blames no sound replica. */
+  /**
+   * The first copy's plan has a repair, or pauses compaction for a second copy. That one's plan has
+   * a repair.
+   */
   void judgeFaulty(long seed) {
     try (RamDirectory directory = new RamDirectory()) {
       FileFault fault = FAULTS.get((int) (seed / 3 % FAULTS.size()));
@@ -116,15 +120,28 @@ final class RunningCopyCampaign {
         return;
       }
       for (boolean hasMetadata : List.of(false, true)) {
-        Result<ComparisonReport> result =
-            compare(copies.get().cluster(), copies.get().directories().get(1), hasMetadata, true);
-        Verdict verdict = result.report().partitions().get(0).verdict();
-        count("faulty: " + verdict);
-        if (result.plan().actions().stream()
-            .noneMatch(each -> REPAIRS.contains(each.type().id()))) {
-          violations.add(
-              "seed %d, %s, %s the metadata log: %s, and the plan has no repair"
-                  .formatted(seed, fault, hasMetadata ? "with" : "without", verdict));
+        for (Path copy : copies.get().directories()) {
+          boolean isFirst = copy.equals(copies.get().directories().get(0));
+          Result<ComparisonReport> result =
+              compare(copies.get().cluster(), copy, hasMetadata, true);
+          Verdict verdict = result.report().partitions().get(0).verdict();
+          List<String> steps =
+              result.plan().actions().stream().map(each -> each.type().id()).toList();
+          boolean hasRepair = steps.stream().anyMatch(REPAIRS::contains);
+          count(
+              "faulty, %s copy: %s, %s"
+                  .formatted(copy.getFileName(), verdict, hasRepair ? "a repair" : "no repair"));
+          if (!hasRepair
+              && !(isFirst && steps.containsAll(List.of("pause-compaction", "compare")))) {
+            violations.add(
+                "seed %d, %s, %s copy %s the metadata log: %s, and the plan has no repair"
+                    .formatted(
+                        seed,
+                        fault,
+                        copy.getFileName(),
+                        hasMetadata ? "with" : "without",
+                        verdict));
+          }
         }
       }
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedSpan;
 import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.replica.CutShort;
 import org.logdiff.analysis.replica.TailCase;
 import org.logdiff.analysis.report.FindingKind;
 
@@ -44,6 +45,6 @@ final class DamagedBatchCheck extends DamageCheck {
             ? lengthBytes + " bytes of " + name + " are damaged"
             : "a segment of " + name + " is truncated between two batches";
     return draft(FindingKind.DAMAGED_BATCH, summary + offsets.place())
-        .effect("reads that reach the damage fail, and followers cannot copy it" + offsets.wayOn());
+        .effect(CutShort.effectOf(first.damage().kind(), lengthBytes) + offsets.wayOn());
   }
 }

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -134,8 +135,8 @@ final class FindingActions {
     };
   }
 
-  void addAll() {
-    for (Finding finding : assessment.findings()) {
+  void addAll(Predicate<Finding> isPlannedFor) {
+    for (Finding finding : assessment.findings().stream().filter(isPlannedFor).toList()) {
       if (isLackedByAll(assessment, finding)) {
 
         if (!assessment.facts().comparison().coverage().hasAllReplicas()) {

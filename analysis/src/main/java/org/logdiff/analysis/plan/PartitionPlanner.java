@@ -51,6 +51,12 @@ final class PartitionPlanner {
   /** The findings that take another replica to repair, or a decision between replicas. */
   private final List<Finding> grave;
 
+  /**
+   * Row "torn copy without a source". The repairs that need no source lose data, and a new copy
+   * will probably show a source, or no fault.
+   */
+  private final boolean awaitsNewCopy;
+
   PartitionPlanner(Assessment assessment) {
     this.assessment = assessment;
     actions = new PartitionActions(assessment);
@@ -62,6 +68,12 @@ final class PartitionPlanner {
         assessment.findings().stream().anyMatch(this::isGrave)
             ? assessment.allFindings().stream().filter(this::isGrave).toList()
             : List.of();
+    awaitsNewCopy =
+        !hasSource && assessment.isCompared() && grave.stream().anyMatch(PartitionPlanner::isTorn);
+  }
+
+  private static boolean isTorn(Finding finding) {
+    return finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN);
   }
 
   List<Action> actions() {
@@ -71,7 +83,7 @@ final class PartitionPlanner {
         ofPartition();
       }
       ofNeededRecords();
-      ofFindings.addAll();
+      ofFindings.addAll(finding -> !(awaitsNewCopy && isTorn(finding)));
     }
     assessment.facts().command().open().forEach(this::ofOpenTransaction);
     endEarlierPause();
@@ -168,7 +180,7 @@ final class PartitionPlanner {
     if (assessment
         .keyRepair()
         .map(repair -> repair.rebuilt().contains(replica))
-        .orElse(!lacks.isEmpty())) {
+        .orElse(!lacks.isEmpty() && !(awaitsNewCopy && !assessment.isStopped(replica)))) {
       repair(replica, lacks.isEmpty() ? grave(each -> each.replica() == null) : lacks);
     }
   }
@@ -274,7 +286,7 @@ final class PartitionPlanner {
     }
     moveLeadership(sure);
     keys.addTo(actions, sure); // disputed keys, consumers' copies
-    if (!hasSource) {
+    if (!hasSource && !awaitsNewCopy) {
       decide(sure);
     }
     ApplicationAction.neededBy(assessment).forEach(each -> actions.add(each, null, List.of()));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Damage;
+import org.logdiff.format.DamageKind;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -17,6 +18,16 @@ import org.logdiff.format.disk.EvidenceView;
  * @param sizeBytes what there is of it, to be compared with the original
  */
 public record CutShort(Path file, long sizeBytes) {
+  /**
+   * A broker goes by the size that the file had when it was opened. A read that finds no whole
+   * batch there goes on in the next segment ({@code LocalLog.read}, Kafka 4.4.0).
+   */
+  public static String effectOf(DamageKind kind, long lengthBytes) {
+    return kind == DamageKind.TRUNCATED || lengthBytes == 0
+        ? "reads that reach the cut fail, or after a restart skip the lost records without an error"
+        : "reads that reach the damage fail, and followers cannot copy it";
+  }
+
   /**
    * Whether damage can be the end of a file that was not copied whole.
    *

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 public final class RunningCopy {
   private final OneFault cluster;
   private final Random random;
+  private final boolean isCompactionPaused;
 
   /** Out of 100 files, after how many the cluster moves on. */
   private final int slowness;
@@ -27,8 +28,9 @@ public final class RunningCopy {
   /** During the copy of one broker. Each move makes more files to copy. */
   private int movesLeft;
 
-  private RunningCopy(OneFault cluster, long seed) {
+  private RunningCopy(OneFault cluster, long seed, boolean isCompactionPaused) {
     this.cluster = cluster;
+    this.isCompactionPaused = isCompactionPaused;
     random = new Random(seed * 31);
     slowness = List.of(2, 6, 20).get(random.nextInt(3));
   }
@@ -43,7 +45,10 @@ public final class RunningCopy {
     return of(seed, List.of(into), cluster -> {}).orElseThrow();
   }
 
-  /** Two copies after a fault; empty if Kafka cannot go on with that fault. */
+  /**
+   * Two copies after a fault, the second while compaction is paused; empty if Kafka cannot go on
+   * with that fault.
+   */
   public static Optional<Copies> after(FileFault fault, long seed, Path into) {
     return of(
         seed,
@@ -59,7 +64,8 @@ public final class RunningCopy {
             cluster -> {
               before.happenTo(cluster);
               for (Path directory : directories) {
-                new RunningCopy(cluster, seed).copyTo(directory);
+                new RunningCopy(cluster, seed, !directory.equals(directories.get(0)))
+                    .copyTo(directory);
               }
             })
         .map(cluster -> new Copies(cluster, directories));
@@ -87,7 +93,7 @@ public final class RunningCopy {
     if (random.nextInt(100) < slowness && movesLeft-- > 0) {
       cluster.traffic(random.nextInt(1, 15));
       for (KafkaReplica each : cluster.running()) {
-        if (random.nextBoolean()) {
+        if (random.nextBoolean() && !isCompactionPaused) {
           each.clean();
         }
       }

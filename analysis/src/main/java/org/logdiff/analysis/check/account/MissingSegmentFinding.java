@@ -81,7 +81,7 @@ public final class MissingSegmentFinding {
                 null,
                 offsets.first()),
             replica.name(),
-            "offsets %d to %d are missing on %s, which is exactly one segment; check whether the copy is complete"
+            "offsets %d to %d are missing on %s, which is exactly one segment"
                 .formatted(offsets.first(), offsets.last(), replica.name()))
         .confidence(Confidence.INFERRED)
         .among(offsets.first(), List.of(offsets))

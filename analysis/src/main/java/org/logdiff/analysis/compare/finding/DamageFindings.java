@@ -107,7 +107,7 @@ final class DamageFindings {
                 new Effect(
                     replica.name(),
                     null,
-                    overlap.isPresent() ? SegmentOverlap.EFFECT : effect(tail),
+                    overlap.isPresent() ? SegmentOverlap.EFFECT : effect(tail, span.damage()),
                     null)))
         .exhibits(
             List.of(
@@ -223,9 +223,9 @@ final class DamageFindings {
     return Optional.of(new Step(Confidence.OBSERVED, statement, "5.3 q"));
   }
 
-  private static String effect(Optional<TailCase> tail) {
+  private static String effect(Optional<TailCase> tail, Damage damage) {
     if (tail.isEmpty()) {
-      return "reads that reach the damage fail, and followers cannot copy it";
+      return CutShort.effectOf(damage.kind(), damage.length());
     }
     return switch (tail.get()) {
       case UNFLUSHED, CUT_SHORT -> "none: " + AtStart.CUTS_TORN_BATCH.words();

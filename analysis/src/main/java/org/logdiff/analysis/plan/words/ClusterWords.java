@@ -316,19 +316,32 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder(
             "Check that the fault is on " + subject.broker() + ", and not only in this copy")
         .sayIf(
+            subject.targets().stream()
+                .allMatch(
+                    target ->
+                        target.findings().stream()
+                            .allMatch(
+                                each ->
+                                    each.replica() != null
+                                        && !each.replica().equals(target.replica().name()))),
+            "The findings name another broker, but they rest on records that the copy of "
+                + subject.broker()
+                + " lacks.")
+        .sayIf(
             subject.has(SEGMENT_MAY_BE_REPLACED),
-            "The log cleaner can replace or merge segments while their files are copied. Keep this copy, and repeat this command on a new copy, on the broker's own log dir, or with --bootstrap-server. The fault is confirmed if that run finds it at the same offsets, even if it has the same doubt. If it finds no fault there, stop here.")
+            "The log cleaner can replace or merge segments while their files are copied. Keep this copy, and repeat this command on a new copy, on the broker's own log dir, or with --bootstrap-server. If that run calls the partition consistent, stop here. The fault is confirmed if it is at the same offsets, even with the same doubt. If that run finds another fault, or this plan has no repair, follow the plan of that run.")
         .sayIf(
             !subject.has(SEGMENT_MAY_BE_REPLACED) || !files.isEmpty(),
-            "Compare the names and sizes of the files"
-                + ofPartitions()
-                + " with the broker's own"
-                + (files.isEmpty() ? "" : " (" + Words.some(files, 3) + ")")
-                + ". The fault is confirmed if they are the same, or if logdiff has read the broker's own files. Otherwise copy again what differs, and run logdiff again.")
+            (files.isEmpty()
+                    ? "Compare the names and sizes of the closed segments"
+                        + ofPartitions()
+                        + " with the broker's own"
+                    : "Compare each cut file with the broker's own: " + Words.some(files, 3))
+                + ". The fault is confirmed if the sizes are the same, if a new copy has it at the same offsets, or if logdiff has read the broker's own files. Otherwise run logdiff on a new copy.")
         .sayIf(
             subject.has(REBUILD_IF_COPY_IS_WHOLE),
             subject.targets().stream().allMatch(each -> each.assessment().isCompared())
-                ? "The steps up to the backup are safe either way, and need not wait for this check."
+                ? "The steps up to the backup are safe either way. Do them first, so that the cleaner cannot change a new copy."
                 : "If it is confirmed, compare all replicas. That plan has the repair.")
         .build();
   }

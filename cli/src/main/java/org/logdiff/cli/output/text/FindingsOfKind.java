@@ -19,6 +19,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
@@ -29,6 +30,9 @@ import org.logdiff.cli.output.text.Summary.Paragraph;
 final class FindingsOfKind implements Cause {
   private static final String SEGMENTS_ARE_MISSING =
       "Segments are missing: either the copy is incomplete, or the broker has lost them.";
+
+  private static final String SEGMENT_IS_CUT =
+      "A segment ends too early: either the copy is incomplete, or the broker's own file is cut.";
 
   private static final int ERRORS_SHOWN = 2;
 
@@ -94,7 +98,8 @@ final class FindingsOfKind implements Cause {
                 .toList());
     String who = replicas.isEmpty() ? "a broker" : Words.or(replicas);
     if (first.mayBeOfIncompleteCopy() && consequence != Consequence.COPY_MAY_BE_TORN) {
-      return Optional.of(SEGMENTS_ARE_MISSING);
+      return Optional.of(
+          first.kind() == FindingKind.DAMAGED_BATCH ? SEGMENT_IS_CUT : SEGMENTS_ARE_MISSING);
     }
     if (mayLackMetadata()) {
       return Optional.of("If no controller has its topics, starting " + who + " would lose them.");
