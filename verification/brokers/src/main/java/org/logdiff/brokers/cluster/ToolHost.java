@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.internals.Exit;
 /**
  * Runs the main methods of Kafka's tools in one JVM, one call after the other, because the start of
  * a JVM costs far more than a call. Each line of standard input names the directory of a call. The
- * tools get no input, and paths must be absolute.
+ * tools get no input, and paths must be absolute, except those of JSON files.
  */
 public final class ToolHost {
   /**
@@ -24,6 +24,10 @@ public final class ToolHost {
    */
   static final String SCRIPT =
       """
+      for word; do
+        [[ $word != [!/]*.json || ! -f $word ]] || word=$PWD/$word
+        set -- "${@:2}" "$word"
+      done
       call=$(mktemp -d)
       trap 'rm -r "$call"' EXIT
       mkfifo "$call/status"

@@ -75,26 +75,31 @@ public final class DrilledSteps {
           """
           skipped-markers hold-producer
           wrong-outcomes  abort-transaction commit-transaction stop-producer
+          way-back        write-keys write-tombstones choose-values resend-keys
+          way-back        restore-stuck-consumers check-rewritten-keys
           applications    restart-connect-workers restore-streams-stores
           usage-remedies  divide-retention-bytes roll-for-retention enlarge-offset-map
           usage-remedies  move-stray-directories
           oversized-batch raise-max-message-bytes
+          open-transactions correct-wrong-outcomes ask-coordinator wait-for-transaction
+          open-transactions keep-committed-transaction ask-about-lost-records find-outcome
+          open-transactions restore-isr check-coordinator decide-before-coordinator
+          open-transactions commit-before-coordinator commit-later-transaction keep-shared-producer
           """);
 
   /** These need software that the drills do not have. */
   public static final List<String> NEVER_RUN =
-      List.of("pause-reconciliation", "resume-reconciliation", "restart-schema-registry");
+      List.of(
+          "pause-reconciliation",
+          "resume-reconciliation",
+          "restart-schema-registry",
+          "finish-two-phase-commit");
 
   /** These could be staged. docs/internals/trials.md says what comes closest for each. */
   public static final List<String> NOT_YET_DRILLED =
       List.of(
           """
-          write-keys write-tombstones choose-values resend-keys restore-stuck-consumers
-          correct-wrong-outcomes ask-coordinator wait-for-transaction keep-committed-transaction
-          replace-voter move-clean-shutdown-file choose-replica check-rewritten-keys
-          ask-about-lost-records find-outcome restore-isr check-coordinator
-          decide-before-coordinator commit-before-coordinator commit-later-transaction
-          keep-shared-producer finish-two-phase-commit check-later-marker
+          replace-voter move-clean-shutdown-file choose-replica check-later-marker
           """
               .strip()
               .split("\\s+", -1));

@@ -20,6 +20,7 @@ import org.logdiff.brokers.trial.MaintenanceTrial;
 import org.logdiff.brokers.trial.ManyMarkersTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
 import org.logdiff.brokers.trial.MistakesTrial;
+import org.logdiff.brokers.trial.OpenTransactionsTrial;
 import org.logdiff.brokers.trial.OversizedBatch;
 import org.logdiff.brokers.trial.PodTrial;
 import org.logdiff.brokers.trial.ProductionTrial;
@@ -32,6 +33,7 @@ import org.logdiff.brokers.trial.StartOrderTrial;
 import org.logdiff.brokers.trial.StateTrial;
 import org.logdiff.brokers.trial.TransactionTrial;
 import org.logdiff.brokers.trial.WatchTrial;
+import org.logdiff.brokers.trial.WayBackTrial;
 import org.logdiff.brokers.trial.WholeQuorums;
 import org.logdiff.brokers.trial.WholeStarts;
 import org.logdiff.brokers.trial.WrongOutcomesTrial;
@@ -77,6 +79,11 @@ final class Trials {
               "",
               "follows wrong plans, and gets the records back from their saves",
               WrongOutcomesTrial::main),
+          new Trial(
+              "way-back",
+              "",
+              "writes keys after a false statement or a wrong table, and undoes that with the printed command",
+              WayBackTrial::main),
           new Trial(
               "second-failure",
               "[3.9.1] [BROKER...] [@CHANGE...]",
@@ -182,6 +189,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "carries out the plan for COMMIT markers that all replicas lack",
               CommitTrial::main),
+          new Trial(
+              "open-transactions",
+              "",
+              "carries out the steps that leave an open transaction to its producer, its coordinator or its owner",
+              OpenTransactionsTrial::main),
           new Trial(
               "skipped-markers",
               "",
