@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogSteps;
@@ -50,6 +51,12 @@ final class SessionDefaults {
     }
     refuseToWriteIntoEvidence(parsed);
     List<String> whole = new ArrayList<>(List.of(words.get(0)));
+    // --beside takes all the words after it, so the broker comes first.
+    boolean isAboutBroker =
+        List.of("start", "usage").contains(words.get(0)) && parsed.matchedPositionals().isEmpty();
+    if (isAboutBroker) {
+      whole.add(session.holdings().argument(broker()));
+    }
     whole.addAll(settings(words.get(0), parsed));
     whole.addAll(partition(words.get(0), parsed));
     List<String> paths = new ArrayList<>();
@@ -68,6 +75,9 @@ final class SessionDefaults {
             : given == 0 && parsed.hasMatchedOption("--transactional-id")
                 ? session.holdings().arguments()
                 : directories(words.get(0), given));
+    if (isAboutBroker && words.get(0).equals("start")) {
+      whole.addAll(otherBrokers(parsed));
+    }
     if (words.equals(List.of("explain"))) {
       session.finding().ifPresent(finding -> whole.add(finding.kind().id()));
     }
@@ -94,6 +104,21 @@ final class SessionDefaults {
       }
     }
     return paths.isEmpty() ? List.of(name) : paths;
+  }
+
+  /** Without them, a start would pass a broker that has missed tombstones or markers. */
+  private List<String> otherBrokers(ParseResult parsed) throws NotHere {
+    String own = broker();
+    List<String> others =
+        session.holdings().brokers().stream()
+            .filter(each -> !each.equals(own))
+            .map(session.holdings()::argument)
+            .toList();
+    return others.isEmpty()
+            || parsed.hasMatchedOption("--beside")
+            || parsed.hasMatchedOption("--bootstrap-server")
+        ? List.of()
+        : Stream.concat(Stream.of("--beside"), others.stream()).toList();
   }
 
   private ParseResult parse(List<String> words) {
@@ -281,8 +306,6 @@ final class SessionDefaults {
                   ? session.holdings().arguments()
                   : List.of(session.holdings().argument(broker()));
 
-      case "start", "usage" ->
-          given == 0 ? List.of(session.holdings().argument(broker())) : List.of();
       default -> List.of();
     };
   }

@@ -116,6 +116,15 @@ class WholeAnswersTest {
     assertFalse(run("cd kafka2; inspect --offsets 6..").contains("log start"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"start", "start --beside samples/captured/lost-tombstone/kafka1"})
+  void aStartIsSimulatedBesideTheOtherBrokers(String command) {
+    TestConsole test = TestConsole.pipe();
+    Program.run(
+        test.console, "shell", "samples/captured/lost-tombstone", "-c", "cd kafka2; " + command);
+    says(test.out(), "NOT SAFE TO START");
+  }
+
   @Test
   void onlyTheDifferingBatchesAreListed() {
     assertEquals(differing, bases(run("batches --differing")));
