@@ -217,7 +217,7 @@ way_back() { own_command --write-keys "$saved_file" ${only_names[@]+"${only_name
 # For --write-keys and --put-back, which do no step of the plan. What the plan has proven holds only
 # for the file that its script has saved.
 only_write_keys() {
-  local undo=()
+  local undo=() again
   [ "${put_back[*]:-}" != --put-back-all ] || undo=(--undo)
   are_values_saved || [ -n "$given_values" ] ||
     stop 'this script has no saved values here. Name their file with --write-keys FILE.'
@@ -235,7 +235,9 @@ only_write_keys() {
     say "To put back only what fits a list of the keys that exist today, run this instead: $(way_back --put-back-all --decisions TOPIC=FILE)"
   fi
   if [ -s "$work/undecided" ]; then
-    say "Then run: $(way_back --decisions FILE)"
+    again=$(way_back --decisions FILE)
+    "$acts" || again=${again/ --execute/}
+    say "Then run: $again"
     if "$acts"; then leave_out 'the undecided keys.'; fi
   fi
   write_decided 'Have they restored their stores since the repair, or are they stopped until they do?'
