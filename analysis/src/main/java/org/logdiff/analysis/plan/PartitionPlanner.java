@@ -180,7 +180,7 @@ final class PartitionPlanner {
     if (assessment
         .keyRepair()
         .map(repair -> repair.rebuilt().contains(replica))
-        .orElse(!lacks.isEmpty() && !(awaitsNewCopy && !assessment.isStopped(replica)))) {
+        .orElse(!lacks.isEmpty())) {
       repair(replica, lacks.isEmpty() ? grave(each -> each.replica() == null) : lacks);
     }
   }
@@ -189,6 +189,9 @@ final class PartitionPlanner {
     boolean isBehind = lacks.stream().anyMatch(each -> KindMeaning.of(each).isOfReplicaBehind());
     if (isBehind || (hasSource && assessment.isAboutToStart(replica))) {
       actions.add(KEEP_STOPPED, replica, lacks);
+    }
+    if (awaitsNewCopy) {
+      return;
     }
     if (assessment.isMetadataLog()) { // damaged metadata log
       actions.add(FileAction.REPLACE_METADATA_LOG, replica, lacks);

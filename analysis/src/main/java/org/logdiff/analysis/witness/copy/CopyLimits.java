@@ -55,11 +55,14 @@ public record CopyLimits(
     if (isCompacted || replica.cleanedTo().isPresent()) {
       return ofCompacted(replica);
     }
-    // Nothing shows a cleaner on this replica, but a first pass can have replaced its indexes.
-    return all.stream().anyMatch(other -> other.cleanedTo().isPresent())
-        ? new CopyLimits(
-            ofCompacted(replica).replacedBelow(), List.of(), LaterPass.NO_SIGN, List.of())
-        : NONE;
+    if (all.stream().noneMatch(other -> other.cleanedTo().isPresent())) {
+      return NONE;
+    }
+    // This replica has no checkpoint of the cleaner, but a first pass can have changed its files.
+    CopyLimits own = ofCompacted(replica);
+    return own.laterPass() == LaterPass.SHOWN
+        ? own
+        : new CopyLimits(own.replacedBelow(), List.of(), LaterPass.NO_SIGN, List.of());
   }
 
   private static CopyLimits ofCompacted(Replica replica) throws IOException {
