@@ -293,6 +293,10 @@ record ClusterWords(Subject subject) {
     return subject.alike().stream().anyMatch(Action::isForQuorum);
   }
 
+  private static boolean isOwn(Finding finding, Target target) {
+    return target.replica() == null || target.replica().name().equals(finding.replica());
+  }
+
   private Advice copyAgain() {
     List<String> files =
         subject.targets().stream()
@@ -300,6 +304,7 @@ record ClusterWords(Subject subject) {
                 target ->
                     target.findings().stream()
                         .filter(finding -> finding.kind() == FindingKind.DAMAGED_BATCH)
+                        .filter(finding -> isOwn(finding, target))
                         .flatMap(finding -> finding.exhibits().stream().limit(1))
                         .map(
                             end ->
@@ -320,16 +325,15 @@ record ClusterWords(Subject subject) {
                 .allMatch(
                     target ->
                         target.findings().stream()
-                            .allMatch(
-                                each ->
-                                    each.replica() != null
-                                        && !each.replica().equals(target.replica().name()))),
+                            .allMatch(each -> each.replica() != null && !isOwn(each, target))),
             "The findings name another broker, but they rest on records that the copy of "
                 + subject.broker()
                 + " lacks.")
         .sayIf(
             subject.has(SEGMENT_MAY_BE_REPLACED),
-            "The log cleaner can replace or merge segments while their files are copied. Keep this copy, and repeat this command on a new copy, on the broker's own log dir, or with --bootstrap-server. If that run calls the partition consistent, stop here. The fault is confirmed if it is at the same offsets, even with the same doubt. If that run finds another fault, or this plan has no repair, follow the plan of that run.")
+            "The log cleaner may have changed the segments"
+                + ofPartitions()
+                + " while their files were copied. Keep this copy, and repeat this command on a new copy, on the broker's own log dir, or with --bootstrap-server. Do not repair a partition that this run calls consistent. A fault is confirmed if it is at the same offsets, even with the same doubt. With --bootstrap-server, lost records show as extra keys of the other replicas. If this plan has no repair for a fault, follow the plan of that run.")
         .sayIf(
             !subject.has(SEGMENT_MAY_BE_REPLACED) || !files.isEmpty(),
             (files.isEmpty()

@@ -99,7 +99,7 @@ record KeyWriteWords(Subject subject) {
                 .keysCommand(
                     true, subject.action().preconditions().contains(Precondition.KEYS_DECIDED)))
         .toUndo(
-            "If these records were wrong, undo them. Keys written since are skipped.",
+            "Only if the diagnosis was wrong, undo the repair of the keys. This brings back the values that the plan calls deleted or aborted. Keys written since are skipped.",
             new KeyRepairWords(subject).undoCommand())
         .risk(
             "Consumers get new events, which nobody can take back."

@@ -58,7 +58,10 @@ final class PreconditionWords {
               + subject.ofEach(
                   target -> target.sources().isEmpty() ? "another broker" : any(target.sources()));
       case MIN_ISR_HOLDS ->
-          "the ISR has at least min.insync.replicas members without " + broker + minIsr(subject);
+          "the ISR has at least min.insync.replicas"
+              + minIsr(subject)
+              + " members without "
+              + broker;
       case BROKER_RUNS ->
           broker
               + " is running"
@@ -118,6 +121,6 @@ final class PreconditionWords {
             .map(target -> target.assessment().minInSyncReplicas().orElse(0))
             .distinct()
             .toList();
-    return counts.size() == 1 && counts.get(0) > 0 ? " (it is " + counts.get(0) + ")" : "";
+    return counts.size() == 1 && counts.get(0) > 0 ? " (" + counts.get(0) + ")" : "";
   }
 }
