@@ -224,6 +224,9 @@ public final class FullDisk {
   private void fillWithoutCleaner() throws Exception {
     node.set("log.cleaner.enable", "false");
     start();
+    // For the next start. Given the old value, logdiff would name it in place of each topic's
+    // reason.
+    node.set("log.cleaner.enable", "true");
     write("traces", 0, 90, 90, 0);
     create("stalled", 1, "stalled-cleaner", "cleanup.policy=compact");
     write("stalled", 0, 60, 4, -3 * DAY_MS);
@@ -284,7 +287,6 @@ public final class FullDisk {
         "the plan gives up the stray directory, which has the only copy of its records");
     carryOut(stopped, "move-foreign-files");
     require(!Files.exists(logDir().resolve("java_pid1.hprof")), "the move has left the heap dump");
-    node.set("log.cleaner.enable", "true");
     node.set("metadata.log.max.snapshot.interval.ms", "3000");
     start();
     shrinks("stalled", before, "a restart with the cleaner enabled");
