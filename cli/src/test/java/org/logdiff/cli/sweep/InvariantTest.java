@@ -514,7 +514,7 @@ class InvariantTest {
           "--verbose");
       assertTrue(
           out.lines()
-              .anyMatch(line -> line.contains(" foo,0,7 ") && line.endsWith("--group=audit")),
+              .anyMatch(line -> line.contains(" foo,0,7 ") && line.contains("--group=audit;")),
           out);
       says(0, "--group=group-", command, config, redact, "--redact-topics", "--json=-");
       assertFalse(out.contains("audit") || out.contains("foo,"), out);
