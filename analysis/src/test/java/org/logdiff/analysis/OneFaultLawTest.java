@@ -29,6 +29,20 @@ class OneFaultLawTest {
     holdsFor(Fault.ofFiles(false));
   }
 
+  /** Gaps divide the aborted transaction, and the replica has lost its ABORT without an outage. */
+  @Test
+  void aLostMarkerExplainsTheEarlierRecordsOfItsTransaction() {
+    OneFaultCampaign campaign =
+        new OneFaultCampaign(
+            Fault.ofFiles(false)
+                .filter(fault -> fault.name().equals("TXNINDEX_CUT_WITHIN_ENTRY"))
+                .toList(),
+            LongStream.of(204_528));
+
+    assertEquals(List.of(), campaign.violations());
+    assertFalse(campaign.of(Count.DIFFERENT).isEmpty());
+  }
+
   @Test
   void aSegmentThatWasRemovedEmptiedOrCut() {
     holdsFor(Fault.ofFiles(true));

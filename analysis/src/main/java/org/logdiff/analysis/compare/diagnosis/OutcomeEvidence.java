@@ -111,11 +111,12 @@ public final class OutcomeEvidence {
   /**
    * Whether an outcome takes a lost marker that the outages rule out. A replica has not missed a
    * marker for which it was in sync, unless it was copied later from one that had; and the source
-   * must still lack the marker then, or have been copied again itself.
+   * must still lack the marker then, or have been copied again itself. The outages say nothing
+   * against a marker that the files show to be missing, for example after a lost .txnindex.
    */
   public boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
     for (int r = 0; r < context.replicas().size(); r++) {
-      if (transactions.endsOtherwise(r, part, isCommit)) {
+      if (transactions.endsOtherwise(r, part, isCommit) && !transactions.lacksLaterEnd(r, part)) {
         Outages.Miss marker =
             outages.above(
                 part.firstOffset(),

@@ -246,6 +246,17 @@ public final class PartitionTransactions implements Outcomes {
             .isPresent();
   }
 
+  /**
+   * Whether a replica certainly lacks the end of a later part, which can be this part's end too.
+   */
+  public boolean lacksLaterEnd(int replica, TransactionPart part) {
+    return !losses.isEmpty()
+        && ledger.transactionOf(part).parts().stream()
+            .filter(later -> later.firstOffset() > part.lastOffset())
+            .flatMap(later -> loss(later, replica).stream())
+            .anyMatch(PartitionTransactions::isCertain);
+  }
+
   /** The next part of the same of which a replica has data. */
   public Optional<TransactionPart> nextPartOn(int replica, TransactionPart part) {
     return ledger.transactionOf(part).parts().stream()
