@@ -20,6 +20,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.inspect.RecordCells;
 import org.logdiff.cli.output.key.KeyDisclosure;
@@ -183,7 +184,7 @@ final class FindingsCommand extends ShowingCommand {
             + own.map(
                     report ->
                         ": "
-                            + Phrases.name(report.verdict())
+                            + CoverageLines.verdict(report)
                             + (report.findings().isEmpty()
                                 ? ", with no findings."
                                 : ". Its findings are listed first."))

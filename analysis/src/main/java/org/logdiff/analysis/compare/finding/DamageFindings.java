@@ -121,7 +121,11 @@ final class DamageFindings {
         .readings(
             tail.filter(t -> t == TailCase.UNKNOWN)
                 .map(t -> bothReadings())
-                .orElseGet(() -> isTorn ? List.of() : ifCutShort(replica.view(), span)))
+                .orElseGet(
+                    () ->
+                        isTorn || replica.copy().wasSeenRunning()
+                            ? List.of()
+                            : ifCutShort(replica.view(), span)))
         .build();
   }
 

@@ -18,7 +18,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Detail;
@@ -282,17 +281,12 @@ public final class ComparisonSummary {
     String consequence =
         failingCoordinator().orElse(causes.consequence())
             + PastHarm.of(gravestFirst, namesPartitions);
-    // Damage is an error, although it leaves open whether the replicas agree.
-    List<PartitionReport> withErrors =
-        partitions.stream()
-            .filter(
-                each -> each.findings().stream().anyMatch(own -> own.severity() == Severity.ERROR))
-            .toList();
+    List<PartitionReport> withErrors = partitions.stream().filter(CoverageLines::hasError).toList();
     int failing = withErrors.size();
     if (partitions.size() == 1 && !StateSummary.widens(report)) {
       PartitionReport only = partitions.get(0);
       return only.partition()
-          + (verdict == Verdict.UNDETERMINED && failing > 0 ? ": ERROR, otherwise " : ": ")
+          + ": "
           + word
           + remarks
           + missing
@@ -301,19 +295,18 @@ public final class ComparisonSummary {
               ? " " + Phrases.capital(summaries.get(0).extent()) + "."
               : consequence);
     }
+    long open = partitions.stream().filter(each -> each.verdict() == Verdict.UNDETERMINED).count();
     if (verdict == Verdict.UNDETERMINED && failing > 0) {
       return "Verdict: ERROR in "
           + (failing == 1
               ? withErrors.get(0).partition() + " (1 of " + partitions.size() + " partitions)"
               : failing + " of " + partitions.size() + " partitions")
-          + ", otherwise "
-          + word
+          + (open > failing ? ", undetermined in " + (open - failing) : "")
           + missing
           + "."
           + consequence;
     }
     long affected = partitions.stream().filter(each -> each.verdict() == verdict).count();
-    long open = partitions.stream().filter(each -> each.verdict() == Verdict.UNDETERMINED).count();
     return "Verdict: "
         + word
         + (verdict == Verdict.CONSISTENT || affected == 0

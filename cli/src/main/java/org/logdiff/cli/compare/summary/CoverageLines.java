@@ -13,6 +13,7 @@ import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Phrases;
@@ -21,8 +22,15 @@ import org.logdiff.cli.output.text.Phrases;
 public final class CoverageLines {
   private CoverageLines() {}
 
-  /** A verdict that holds only because known findings were left out is not called consistent. */
+  /**
+   * The word agrees with the exit status. So damage is an ERROR, although it leaves open whether
+   * the replicas agree. A verdict that holds only because known findings were left out is not
+   * called consistent.
+   */
   public static String verdict(Verdict verdict, List<PartitionReport> partitions) {
+    if (verdict == Verdict.UNDETERMINED && partitions.stream().anyMatch(CoverageLines::hasError)) {
+      return "ERROR";
+    }
     if (verdict != Verdict.CONSISTENT) {
       return Phrases.name(verdict);
     }
@@ -38,6 +46,10 @@ public final class CoverageLines {
     return partitions.stream().allMatch(partition -> partition.findings().isEmpty())
         ? "no new findings"
         : "no new errors";
+  }
+
+  static boolean hasError(PartitionReport partition) {
+    return partition.findings().stream().anyMatch(each -> each.severity() == Severity.ERROR);
   }
 
   public static String verdict(PartitionReport partition) {
