@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.FileFault;
 import org.logdiff.analysis.model.OneFault;
@@ -42,14 +43,12 @@ final class RunningCopyCampaign {
 
   /** The repairs, and the questions whose answer gives one. */
   private static final Set<String> REPAIRS =
-      Set.of("rebuild-by-reassignment", "rebuild-on-disk", "decide", "decide-keys");
+      Set.of(
+          "rebuild-by-reassignment", "rebuild-on-disk", "decide", "decide-keys", "choose-values");
 
   /** These lose data, so a copy that may be torn is no reason for them. */
   private static final Set<String> LAST_RESORTS =
       Set.of("salvage", "choose-values", "choose-replica");
-
-  /** known-faults.txt explains these healthy seeds. */
-  private static final Set<Long> KNOWN_FAULTS = Set.of(112L, 135L, 180L);
 
   final List<String> violations = new ArrayList<>();
   final Map<String, Integer> counts = new TreeMap<>();
@@ -70,15 +69,12 @@ final class RunningCopyCampaign {
 
   /** No replica is blamed, there is no error, and each doubt names the copy. */
   void judgeHealthy(long seed) {
-    if (KNOWN_FAULTS.contains(seed)) {
-      count("healthy: a known fault");
-      return;
-    }
     try (RamDirectory directory = new RamDirectory()) {
       RunningCopy.Copies copies = RunningCopy.ofHealthy(seed, directory.path());
       for (boolean hasMetadata : List.of(false, true)) {
         Result<ComparisonReport> result =
-            compare(copies.cluster(), directory.path(), hasMetadata, seed % 2 == 0);
+            compare(
+                copies.cluster(), directory.path(), hasMetadata, seed % 2 == 0, GivenConfig.NONE);
         PartitionReport report = result.report().partitions().get(0);
         String name = "seed " + seed + (hasMetadata ? " with" : " without") + " the metadata log: ";
         count("healthy: " + report.verdict());
@@ -130,7 +126,12 @@ final class RunningCopyCampaign {
         for (Path copy : copies.get().directories()) {
           boolean isFirst = copy.equals(copies.get().directories().get(0));
           Result<ComparisonReport> result =
-              compare(copies.get().cluster(), copy, hasMetadata, true);
+              compare(
+                  copies.get().cluster(),
+                  copy,
+                  hasMetadata,
+                  true,
+                  isFirst ? GivenConfig.NONE : paused());
           Verdict verdict = result.report().partitions().get(0).verdict();
           List<String> steps =
               result.plan().actions().stream().map(each -> each.type().id()).toList();
@@ -138,11 +139,7 @@ final class RunningCopyCampaign {
           count(
               "faulty, %s copy: %s, %s"
                   .formatted(copy.getFileName(), verdict, hasRepair ? "a repair" : "no repair"));
-          // Only the metadata log shows that a replica which was copied earlier is in the ISR.
-          boolean isKnownLimit =
-              !hasMetadata && lacksFirstSegment(result.report().partitions().get(0));
           if (!hasRepair
-              && !isKnownLimit
               && !(isFirst && steps.containsAll(List.of("pause-compaction", "compare")))) {
             violations.add(
                 "seed %d, %s, %s copy %s the metadata log: %s, and the plan has no repair"
@@ -160,10 +157,13 @@ final class RunningCopyCampaign {
     }
   }
 
-  private static boolean lacksFirstSegment(PartitionReport report) {
-    return report.verdict() == Verdict.UNDETERMINED
-        && report.notExamined().stream()
-            .anyMatch(each -> each.why().contains("says that the log begins at"));
+  /** The plan asks for the topic's settings with the second copy. */
+  private static GivenConfig paused() {
+    try {
+      return GivenConfig.of(List.of("min.compaction.lag.ms=99999999999999"));
+    } catch (InvalidConfigException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private static boolean namesCopy(Finding finding) {
@@ -179,7 +179,7 @@ final class RunningCopyCampaign {
    * @param isStatedRunning as by {@code --brokers-were running}
    */
   private static Result<ComparisonReport> compare(
-      OneFault cluster, Path copy, boolean hasMetadata, boolean isStatedRunning)
+      OneFault cluster, Path copy, boolean hasMetadata, boolean isStatedRunning, GivenConfig config)
       throws IOException {
     List<Path> logDirs = Stream.of("kafka1", "kafka2", "kafka3").map(copy::resolve).toList();
 
@@ -198,7 +198,7 @@ final class RunningCopyCampaign {
       StatedBrokers.of(view).set(Optional.of(true).filter(any -> isStatedRunning));
       return Comparison.result(
           view,
-          ComparedHistory.request(logDirs, "foo", OperatorStatement.NONE, GivenConfig.NONE),
+          ComparedHistory.request(logDirs, "foo", OperatorStatement.NONE, config),
           Progress.NONE);
     }
   }

@@ -15,6 +15,9 @@ class RunningCopyLawTest {
 
   @Test
   void noHealthyReplicaIsBlamedAndEachDoubtNamesTheCopy() {
+    // In these seeds, a segment is cleaned after the directory was listed, and no checkpoint shows
+    // it.
+    LongStream.of(112, 135, 180, 365, 381, 385).forEach(campaign::judgeHealthy);
     LongStream.range(0, Effort.of(40, 400)).forEach(campaign::judgeHealthy);
 
     assertEquals(List.of(), campaign.violations);

@@ -50,7 +50,7 @@ public final class CopyDoubts {
     Cluster UNKNOWN = new Cluster() {};
 
     /** Whether an outage is shown in which the replica can have missed a record above an offset. */
-    default boolean hadOutageAbove(int replica, long offset) {
+    default boolean hadOutageAbove(int replica, long offset) throws IOException {
       return false;
     }
 
@@ -132,6 +132,9 @@ public final class CopyDoubts {
     if (own >= 0 && isTorn(finding, own, hadOutage, isOnReplica)) {
       return own;
     }
+    if (meaning == KindMeaning.AT_RISK && isOnReplica && !hadOutage) {
+      return tornWitness(finding.offset(), false);
+    }
     // If no replica has the missing record, the finding rests on an earlier one that others lack.
     if ((isMissed && !isOnReplica) || finding.kind() == FindingKind.DISPUTED_VALUE) {
       return offset < 0 || numberOf(record.orElseThrow().replica()) < 0
@@ -147,8 +150,7 @@ public final class CopyDoubts {
       // The marker can have been written, and the cleaner have passed, after the log was copied.
       if (finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
           && finding.offset() != null
-          && !limitsOf(r).vouchesForCleanerCheckpoint()
-          && replicas.get(r).cleanedTo().orElse(0) > finding.offset()) {
+          && limitsOf(r).mayBeCleanedLater(replicas.get(r), finding.offset())) {
         return r;
       }
     }

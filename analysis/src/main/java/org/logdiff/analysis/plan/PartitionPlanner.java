@@ -53,7 +53,8 @@ final class PartitionPlanner {
 
   /**
    * Row "torn copy without a source". The repairs that need no source lose data, and a new copy
-   * will probably show a source, or no fault.
+   * will probably show a source, or no fault. A copy that was taken during the pause is that new
+   * copy.
    */
   private final boolean awaitsNewCopy;
 
@@ -69,7 +70,10 @@ final class PartitionPlanner {
             ? assessment.allFindings().stream().filter(this::isGrave).toList()
             : List.of();
     awaitsNewCopy =
-        !hasSource && assessment.isCompared() && grave.stream().anyMatch(PartitionPlanner::isTorn);
+        !hasSource
+            && assessment.isCompared()
+            && !assessment.isCompactionPaused()
+            && grave.stream().anyMatch(PartitionPlanner::isTorn);
   }
 
   private static boolean isTorn(Finding finding) {

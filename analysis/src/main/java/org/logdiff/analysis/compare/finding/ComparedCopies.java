@@ -1,5 +1,6 @@
 package org.logdiff.analysis.compare.finding;
 
+import java.io.IOException;
 import org.logdiff.analysis.assess.CopyDoubts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
@@ -8,6 +9,7 @@ import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.format.TopicPartition;
 
 /** Gives {@link CopyDoubts} the outages and the ISR that a comparison knows. */
@@ -21,8 +23,9 @@ public record ComparedCopies(PartitionEvidence evidence) implements CopyDoubts.C
   }
 
   @Override
-  public boolean hadOutageAbove(int replica, long offset) {
+  public boolean hadOutageAbove(int replica, long offset) throws IOException {
     return (!mayBeOfOneRound(replica) || wasAwayForLong(replica))
+        && !isTooYoungToBeRemoved(replica, offset)
         && evidence
             .details()
             .filter(all -> all.outages().above(offset).isShownAway(replica))
@@ -34,6 +37,23 @@ public record ComparedCopies(PartitionEvidence evidence) implements CopyDoubts.C
     return evidence.context().ranges().get(number).wasReadEarlier()
         || (evidence.context().replicas().get(number).copy().stillRuns()
             && mayBeOfOneRound(number));
+  }
+
+  /** Whether every tombstone and marker above an offset is younger than delete.retention.ms. */
+  private boolean isTooYoungToBeRemoved(int replica, long offset) throws IOException {
+    PartitionContext context = evidence.context();
+    long writtenMs =
+        new BatchLocator()
+            .holding(context.replicas().get(replica), Math.max(0, offset))
+            .map(batch -> batch.header().maxTimestamp())
+            .orElse(-1L);
+    long copiedMs = context.replicas().stream().mapToLong(Copying::lastAppendMs).max().orElse(-1);
+    return 0 <= writtenMs
+        && writtenMs <= copiedMs
+        && context
+            .cluster()
+            .deleteRetention()
+            .keepsAllBetween(writtenMs, copiedMs + BrokerCopy.ONE_COPYING_MS);
   }
 
   /** A log that was only copied earlier looks like an outage too, but not in the metadata log. */

@@ -91,9 +91,10 @@ final class LogStarts {
     for (Replica replica : context.replicas()) {
       Optional<Replica> holder =
           context.replicas().stream()
-              .filter(other -> isCurrent(other, replica))
+              .filter(other -> isCurrent(other, replica) || beginsAsShownBy(replica, other))
               .min(
                   Comparator.comparingLong(this::keptFrom)
+                      .thenComparing(other -> !isCurrent(other, replica))
                       .thenComparing(other -> !isLeader(other)));
       if (holder.isPresent() && (!mayLackFiles(replica) || isLackNoted(replica))) {
         long first = keptFrom(holder.get());
@@ -120,6 +121,11 @@ final class LogStarts {
     }
     return (isLeader(holder) || leadership.isInSync(holder))
         && holder.leaderEpochs().latest().orElse(0) >= other.leaderEpochs().latest().orElse(0);
+  }
+
+  /** The replica's own leader epochs confirm the holder's log start, however old that copy is. */
+  private boolean beginsAsShownBy(Replica replica, Replica holder) {
+    return mayLackFiles(replica) && keptFrom(holder) >= startOnBroker(replica);
   }
 
   /** A follower adopts its leader's log start with its next fetch. */

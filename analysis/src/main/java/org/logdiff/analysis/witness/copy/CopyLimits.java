@@ -11,7 +11,10 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SegmentPath;
 import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.replica.walk.Batches;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.index.TimeIndex;
 import org.logdiff.format.index.TimeIndexEntry;
 import org.logdiff.format.layout.LogFileName;
@@ -73,7 +76,7 @@ public record CopyLimits(
     if (!replica.copy().mayHaveRun() || replica.copy().wasSeenRunning()) {
       return NONE;
     }
-    boolean isPassed = Copying.mayExplainCleanerOffset(replica);
+    boolean isPassed = Copying.mayExplainCleanerOffset(replica) || hasCleanerRemovedLogEnd(replica);
     long idleMs =
         replica.highWatermark().orElse(0) > replica.logEndOffset() ? 0 : Copying.idleMs(replica);
     if (!isPassed && idleMs > BrokerCopy.ONE_COPYING_MS) {
@@ -94,10 +97,40 @@ public record CopyLimits(
         replica.gapsBetweenSegments(),
         isPassed || !merged.isEmpty() || overlaps
             ? LaterPass.SHOWN
-            : idleMs >= 0 && idleMs <= STILL_WRITTEN_MS && hasRolledRecently(replica, last)
+            : idleMs <= STILL_WRITTEN_MS
+                    && hasRolledRecently(replica, last)
+                    && (idleMs >= 0 || isLastSegmentCompacted(replica, 0))
                 ? LaterPass.POSSIBLE
                 : LaterPass.NO_SIGN,
         merged);
+  }
+
+  /** The log was read after the high watermark checkpoint, and yet ends below it. */
+  private static boolean hasCleanerRemovedLogEnd(Replica replica) throws IOException {
+    return replica.copy().wasRunning()
+        && replica.highWatermark().orElse(0) > replica.logEndOffset()
+        && Copying.ofCheckpointAhead(replica, OffsetCheckpoint.Kind.HIGH_WATERMARK)
+            == Copying.RULED_OUT
+        && isLastSegmentCompacted(replica, 0);
+  }
+
+  /**
+   * Whether offsets are missing in the last segment. A cleaner leaves the active segment alone. So
+   * that segment has rolled after the directory was listed, unless the broker has fetched it from a
+   * compacted log.
+   */
+  private static boolean isLastSegmentCompacted(Replica replica, long fromOffset)
+      throws IOException {
+    long next =
+        Math.max(fromOffset, replica.segments().get(replica.segments().size() - 1).baseOffset());
+    Batches batches = new Batches(replica, next);
+    for (SegmentCursor batch = batches.next(); batch != null; batch = batches.next()) {
+      if (next + batch.recordsCount() <= batch.lastOffset()) {
+        return true;
+      }
+      next = batch.lastOffset() + 1;
+    }
+    return false;
   }
 
   private static boolean hasRolledRecently(Replica replica, Segment active) throws IOException {
@@ -134,6 +167,12 @@ public record CopyLimits(
   /** Otherwise the checkpoint can be of a pass that came after the segments were copied. */
   public boolean vouchesForCleanerCheckpoint() {
     return laterPass == LaterPass.NO_SIGN;
+  }
+
+  /** Whether the files may show a pass beyond an offset that came after the log end was copied. */
+  public boolean mayBeCleanedLater(Replica replica, long offset) throws IOException {
+    return !vouchesForCleanerCheckpoint()
+        && (replica.cleanedTo().orElse(0) > offset || isLastSegmentCompacted(replica, offset));
   }
 
   /** Whether the copy can have skipped the segment with one of some offsets. */
