@@ -102,6 +102,26 @@ class WholeOutageTest {
   @CsvSource({"false, transaction-index-unfounded-entry", "true, torn-tail"})
   void logRecoveryRemovesTheIndexEntryOfAnUnflushedAbort(boolean isKilled, String id)
       throws IOException {
+    indexAnAbortBeyondTheLogEnd();
+    if (isKilled) {
+      cluster.killed(2);
+    }
+    run("check", cluster.broker(2), "-p", "foo-0").assertIs(isKilled ? 0 : 1, id);
+  }
+
+  @Test
+  void aPartitionDirectoryAloneDoesNotMakeThatEntryAnError(@TempDir Path copy) throws IOException {
+    indexAnAbortBeyondTheLogEnd();
+    cluster.killed(2);
+    for (int node = 1; node <= 3; node++) {
+      Path folder = Files.createDirectory(copy.resolve("kafka" + node));
+      Files.move(cluster.broker(node).resolve("foo-0"), folder.resolve("foo-0"));
+    }
+    run(copy.resolve("kafka1"), copy.resolve("kafka2"), copy.resolve("kafka3"))
+        .assertIs(0, "torn-tail");
+  }
+
+  private void indexAnAbortBeyondTheLogEnd() throws IOException {
     Files.write(
         cluster.broker(2).resolve("foo-0/00000000000000000036.txnindex"),
         ByteBuffer.allocate(34)
@@ -111,10 +131,6 @@ class WholeOutageTest {
             .putLong(41)
             .putLong(42)
             .array());
-    if (isKilled) {
-      cluster.killed(2);
-    }
-    run("check", cluster.broker(2), "-p", "foo-0").assertIs(isKilled ? 0 : 1, id);
   }
 
   @Test

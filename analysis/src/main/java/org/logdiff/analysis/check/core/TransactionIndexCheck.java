@@ -396,13 +396,16 @@ public final class TransactionIndexCheck implements BatchCheck {
             .exhibit(marker));
   }
 
-  /** Log recovery builds the index again, so no consumer ever meets such an entry. */
+  /**
+   * Log recovery builds the index again, so no consumer ever meets such an entry. A partition
+   * directory without its log dir may be that of a crashed or a running broker too.
+   */
   private boolean isOfUnflushedTail(Numbered entry) {
     Replica replica = findings.context().replica();
     return entry.entry().lastOffset() >= replica.logEndOffset()
         && (entry.entry().lastOffset() >= replica.lastStop().recoveryPoint().orElse(0)
             || Copying.ofFileAhead(replica, entry.in().file()) != Copying.RULED_OUT)
-        && !replica.lastStop().wasClean().orElse(true)
+        && !replica.lastStop().isKnownClean()
         && LogFileName.parse(entry.in().file().getFileName().toString()).offset().orElse(-1)
             == replica.segments().get(replica.segments().size() - 1).baseOffset();
   }
