@@ -63,7 +63,7 @@ record SideBySide(
       if (report.failures().isEmpty()) {
         console.complain(
             "the replicas could not be compared; to see why, run: "
-                + console.printable().inputs().lineOf("logdiff"));
+                + console.printable().lineOf("logdiff"));
       }
       return ExitStatus.NOT_DONE;
     }

@@ -379,7 +379,7 @@ public final class CompareCommand extends ConsoleCommand {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
         console.advise("  " + questions.get(name));
-        console.advise("    " + console.printable().inputs().lineOf("logdiff " + name));
+        console.advise("    " + console.printable().lineOf("logdiff " + name));
       }
     }
     directories.stream()

@@ -320,7 +320,7 @@ public final class Console {
   /** Says on one line what went wrong. */
   public void complain(String message) {
     log.complained(message);
-    write(complaintLayout.apply("logdiff: " + printable.text(message)) + "\n");
+    write(complaintLayout.apply("logdiff: " + printable.complaint(message)) + "\n");
   }
 
   /** Lets the shell, which knows its terminal's width, break long complaints between words. */
@@ -361,7 +361,7 @@ public final class Console {
 
   /** Says on one line what may help after a complaint. */
   public void advise(String message) {
-    write(printable.text(message) + "\n");
+    write(printable.complaint(message) + "\n");
   }
 
   /** Shows a stack trace. */

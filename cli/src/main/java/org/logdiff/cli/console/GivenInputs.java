@@ -88,11 +88,6 @@ public final class GivenInputs {
     return directories;
   }
 
-  /** A command that takes nothing but the inputs, on one line. */
-  public String lineOf(String command) {
-    return in(Command.of(command, Command.DIRS)).command().text();
-  }
-
   /** The command with the inputs in place of its placeholder, if it has one. */
   public Pasted in(Command general) {
     Command command = stating(general);

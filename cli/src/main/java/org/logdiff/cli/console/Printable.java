@@ -2,6 +2,7 @@ package org.logdiff.cli.console;
 
 import java.util.Optional;
 import org.jline.utils.WCWidth;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
@@ -76,14 +77,30 @@ public final class Printable {
         unicode, screenColumns, lineColumns, brokerNames, inputs, Optional.of(ofShell));
   }
 
-  /** Empty outside the shell. */
-  public Optional<Prompt> prompt() {
-    return prompt;
+  /** Whether the text is read in the shell. */
+  public boolean isAtPrompt() {
+    return prompt.isPresent();
   }
 
-  /** What a hint names to show keys: in the shell its command, and otherwise this option. */
-  public String keySwitch(String option) {
-    return prompt.isPresent() ? "'set keys'" : option;
+  /** A sentence with its hints as the reader types them; see {@link Prompt}. */
+  public String spelled(String sentence) {
+    return prompt.map(shell -> shell.spelled(sentence)).orElse(sentence);
+  }
+
+  /** The same for a command, which gets the inputs of this run too. */
+  public GivenInputs.Pasted spelled(Command command) {
+    return prompt
+        .flatMap(shell -> shell.typed(command, inputs))
+        .orElseGet(() -> inputs.in(command));
+  }
+
+  /** A command that takes nothing but the inputs, on one line. */
+  public String lineOf(String command) {
+    return spelled(Command.of(command, Command.DIRS)).command().text();
+  }
+
+  String complaint(String message) {
+    return text(prompt.map(shell -> shell.withCommandsSpelled(message)).orElse(message));
   }
 
   /** Completes the commands that a text offers. */

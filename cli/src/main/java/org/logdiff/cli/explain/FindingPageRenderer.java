@@ -50,10 +50,7 @@ public final class FindingPageRenderer {
     }
     page.blank();
     page.heading(
-        0,
-        Style.FAINT,
-        "For your own steps, with checks and commands, "
-            + (page.isAtPrompt() ? "run 'diff --plan'." : "add --plan to the report's command."));
+        0, Style.FAINT, "For a report with your own steps, checks and commands, use --plan.");
   }
 
   private void blocks(Node parent, int indent, Page page) throws IOException {

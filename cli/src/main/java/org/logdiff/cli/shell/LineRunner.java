@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.logdiff.cli.console.Interruption;
-import org.logdiff.cli.console.Prompt;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.json.ToolJson;
@@ -57,10 +54,6 @@ final class LineRunner {
     this.base = base;
     this.tree = new ShellTree(session, base, this);
     this.defaults = new SessionDefaults(session, tree);
-    Holdings holdings = session.holdings();
-    Set<String> directories = new HashSet<>(holdings.arguments());
-    holdings.brokers().forEach(broker -> directories.add(holdings.argument(broker)));
-    session.console().use(new Prompt(base.names(), holdings.brokers().size() > 1, directories));
   }
 
   ShellTree tree() {
@@ -166,6 +159,7 @@ final class LineRunner {
       session.console().complain(unknown(words.get(0)));
       return SessionCommand.NOT_DONE;
     }
+    session.console().use(defaults.prompt(words, base.names()));
     List<String> whole;
     try {
       whole = defaults.complete(words);

@@ -3,9 +3,12 @@ package org.logdiff.cli.shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.KeyFilter;
@@ -13,6 +16,7 @@ import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ColorMode;
+import org.logdiff.cli.console.Prompt;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.inspect.Decoder;
@@ -82,6 +86,33 @@ final class SessionDefaults {
       session.finding().ifPresent(finding -> whole.add(finding.kind().id()));
     }
     return whole;
+  }
+
+  /** Spells the hints of a command, so that they can be typed at the present position. */
+  Prompt prompt(List<String> words, Collection<String> commands) {
+    Holdings holdings = session.holdings();
+    Set<String> directories = new HashSet<>(holdings.arguments());
+    holdings.brokers().forEach(broker -> directories.add(holdings.argument(broker)));
+    return new Prompt(
+        commands,
+        words,
+        option -> tree.command(words.get(0)).getCommandSpec().findOption(option) != null,
+        directories,
+        this::takesAllDirectories);
+  }
+
+  /** Without directories, a command takes the current partition unless it names others. */
+  private boolean takesAllDirectories(String command, boolean namesPartitions) {
+    Position position = session.position();
+    boolean keepsPartitions = namesPartitions || position.partition().isEmpty();
+    return switch (command) {
+      case "diff", "risk" -> keepsPartitions && session.holdings().brokers().size() > 1;
+      case "txns", "clean", "check" ->
+          position.broker().isEmpty()
+              && (command.equals("check") ? position.partition().isEmpty() : keepsPartitions);
+      case "key" -> true;
+      default -> false;
+    };
   }
 
   /**

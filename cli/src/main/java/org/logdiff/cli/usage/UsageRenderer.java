@@ -175,7 +175,7 @@ public final class UsageRenderer {
           rest.stream().mapToLong(Topic::bytes).sum(),
           rest.stream().mapToLong(Topic::excessBytes).sum(),
           rest.stream().allMatch(Topic::isExcessKnown),
-          "see --verbose");
+          page.spelled("see --verbose"));
     }
     table.render(page, 2);
     if (!listsPartitions

@@ -22,6 +22,17 @@ final class Sessions {
     for (int broker = 1; broker <= brokers; broker++) {
       arguments.add(sample.resolve("kafka" + broker).toString());
     }
+    return run(arguments, List.of(commands));
+  }
+
+  /** A session whose output has each command after its prompt. */
+  static Result echoed(List<Path> brokers, List<String> commands) {
+    List<String> arguments = new ArrayList<>(List.of("shell", "--echo"));
+    brokers.forEach(broker -> arguments.add(broker.toString()));
+    return run(arguments, commands);
+  }
+
+  private static Result run(List<String> arguments, List<String> commands) {
     for (String command : commands) {
       arguments.addAll(List.of("-c", command));
     }

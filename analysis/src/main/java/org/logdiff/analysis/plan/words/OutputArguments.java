@@ -34,7 +34,8 @@ public final class OutputArguments {
 
   private OutputArguments() {}
 
-  static List<String> without(List<String> arguments) {
+  /** The arguments that are left without those options. */
+  public static List<String> without(List<String> arguments) {
     List<String> kept = new ArrayList<>();
     for (Iterator<String> given = arguments.iterator(); given.hasNext(); ) {
       String word = given.next();

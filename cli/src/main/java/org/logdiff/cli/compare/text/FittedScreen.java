@@ -106,7 +106,7 @@ final class FittedScreen {
         plan,
         words.causes().room() == Room.LEAST ? PlanOutline.withLaterStepsFolded(steps) : steps,
         (needsTable(words) && !showsTable ? "Each partition: --by-partition. " : "")
-            + (shown.hidesKeys() ? "Keys: " + page.keySwitch("-k") + ". " : ""));
+            + (shown.hidesKeys() ? "Keys: -k. " : ""));
     return page.heightOnTerminal();
   }
 

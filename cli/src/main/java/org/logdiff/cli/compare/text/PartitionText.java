@@ -152,7 +152,7 @@ final class PartitionText {
       }
     }
     if (all.stream().anyMatch(impact -> keys.hidesNames(impact.statement()))) {
-      page.paragraph(4, page.keySwitch("--show-keys") + " shows names instead of hashes.");
+      page.paragraph(4, "--show-keys shows names instead of hashes.");
     }
     page.blank();
   }

@@ -82,7 +82,7 @@ public final class AnswerRenderer {
           page.row(List.of(Page.Piece.plain("      " + bytes)));
         }
       } else {
-        page.item(2, "- ", page.keySwitch("--show-keys") + " shows both keys, byte by byte.");
+        page.item(2, "- ", "--show-keys shows both keys, byte by byte.");
       }
     }
   }

@@ -86,7 +86,7 @@ public record CleanerGrid(
         table.partition() + ": what each broker's cleaner has removed, and will remove",
         labelled("record", table.columns().stream().map(Column::replica)),
         blocks,
-        notes(keys.isAtPrompt(), table));
+        notes(table));
   }
 
   /** An asked offset that the row of a lost record covers needs no second, vaguer row. */
@@ -208,7 +208,7 @@ public record CleanerGrid(
         .toList();
   }
 
-  private static List<String> notes(boolean isAtPrompt, CleanerTable table) {
+  private static List<String> notes(CleanerTable table) {
     List<Row> rows = table.sections().stream().flatMap(section -> section.rows().stream()).toList();
     List<Fate> fates =
         rows.stream().flatMap(row -> row.cells().stream()).map(Ruling::fate).toList();
@@ -233,9 +233,7 @@ public record CleanerGrid(
     }
     if (table.hasMoreLosses() || table.sections().stream().anyMatch(Section::hasMoreRecords)) {
       notes.add(
-          "These rows are examples. "
-              + (isAtPrompt ? "'clean'" : "logdiff clean")
-              + " lists more with --records and --limit, and shows any one with --key KEY or --explain OFFSET.");
+          "These rows are examples. logdiff clean lists more with --records and --limit, and shows any one with --key KEY or --explain OFFSET.");
     }
     List<String> assumed =
         table.columns().stream()
@@ -246,9 +244,7 @@ public record CleanerGrid(
       notes.add(
           "The files do not confirm "
               + Words.and(assumed)
-              + (isAtPrompt
-                  ? "; 'clean --config FILE' takes settings."
-                  : "; --config gives settings."));
+              + "; logdiff clean --config FILE takes settings.");
     }
     List<String> incomplete =
         table.columns().stream()

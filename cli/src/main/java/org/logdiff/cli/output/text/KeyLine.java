@@ -157,17 +157,12 @@ public final class KeyLine {
    * shown, or must stay hidden because of {@code --redact}.
    */
   public String howToShow(Bytes key) {
-    return hides(key) ? " (" + printable.keySwitch("--show-keys") + " shows it)" : "";
+    return hides(key) ? printable.spelled(" (--show-keys shows it)") : "";
   }
 
   /** Says how to show hashed keys or names, in parentheses to append. */
   public String howToShow(String things) {
-    return " (" + printable.keySwitch("-k") + " shows " + things + ")";
-  }
-
-  /** Whether the text is read in the shell. */
-  public boolean isAtPrompt() {
-    return printable.prompt().isPresent();
+    return printable.spelled(" (-k shows " + things + ")");
   }
 
   /** Whether only {@code --show-keys} is missing for the key to be shown. */

@@ -3,7 +3,6 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.cli.console.GivenInputs;
@@ -64,6 +63,11 @@ public final class Page {
     return printable.text(raw);
   }
 
+  /** A hint for a row or for text whose spaces count. Paragraphs and headings spell their own. */
+  public String spelled(String hint) {
+    return printable.spelled(hint);
+  }
+
   /** A blank line between what came before and what follows. */
   public void blank() {
     blankDue = begun;
@@ -76,6 +80,11 @@ public final class Page {
 
   /** Wrapped text behind a lead, as {@code 1. }; later lines begin where the text began. */
   public void item(int indent, String lead, String text) throws IOException {
+    instruction(indent, lead, printable.spelled(text));
+  }
+
+  /** The same within a step of a plan, which is followed in a terminal and not at the prompt. */
+  void instruction(int indent, String lead, String text) throws IOException {
     String shownLead = printable.text(lead);
     String before = " ".repeat(indent) + shownLead;
     int from = Printable.columns(before);
@@ -89,7 +98,8 @@ public final class Page {
 
   /** Wrapped text in one style. */
   public void heading(int indent, Style style, String text) throws IOException {
-    for (String line : Wrapping.of(printable.text(brokers.inProse(text)), width() - indent)) {
+    String prose = brokers.inProse(printable.spelled(text));
+    for (String line : Wrapping.of(printable.text(prose), width() - indent)) {
       emit(" ".repeat(indent) + paint.apply(style, line));
     }
   }
@@ -114,9 +124,17 @@ public final class Page {
     }
   }
 
-  /** A command to be pasted into a shell: each line but the last ends with a backslash. */
+  /** A command to be pasted: each line but the last ends with a backslash. */
   public void command(int indent, Command general) throws IOException {
-    GivenInputs.Pasted pasted = printable.inputs().in(general);
+    command(indent, printable.spelled(general));
+  }
+
+  /** The command of an {@link #instruction}. */
+  void terminalCommand(int indent, Command general) throws IOException {
+    command(indent, printable.inputs().in(general));
+  }
+
+  private void command(int indent, GivenInputs.Pasted pasted) throws IOException {
     Command command = pasted.command();
     boolean isTooLong = command.text().length() > LONGEST_COMMAND;
     for (String line :
@@ -129,34 +147,14 @@ public final class Page {
     }
   }
 
-  /** See {@link Printable#keySwitch}. */
-  public String keySwitch(String option) {
-    return printable.keySwitch(option);
-  }
-
-  /** How a hint names a command of logdiff: in the shell, as it is typed at the prompt. */
-  public String named(String command) {
-    return isAtPrompt() ? "'" + command + "'" : "logdiff " + command;
-  }
-
-  public boolean isAtPrompt() {
-    return printable.prompt().isPresent();
+  boolean isAtPrompt() {
+    return printable.isAtPrompt();
   }
 
   /** A sentence that ends with a colon, and below it the command that it offers. */
   public void offer(int indent, String sentence, Command command) throws IOException {
     paragraph(indent, sentence);
-    offered(indent, command);
-  }
-
-  void offered(int indent, Command command) throws IOException {
-    Optional<String> typed =
-        printable.prompt().flatMap(prompt -> prompt.typed(command, printable.inputs()));
-    if (typed.isPresent()) {
-      emit(" ".repeat(indent + 2) + printable.text(typed.get()));
-    } else {
-      command(indent + 2, command);
-    }
+    command(indent + 2, command);
   }
 
   /** A line that has been laid out to fit. */
@@ -181,7 +179,9 @@ public final class Page {
 
   /** How many lines a paragraph takes on a usual terminal, so that a pipe gets the same words. */
   int lines(int indent, String text) {
-    return Wrapping.of(printable.text(text), Printable.USUAL_LINE_COLUMNS - indent).size();
+    return Wrapping.of(
+            printable.text(printable.spelled(text)), Printable.USUAL_LINE_COLUMNS - indent)
+        .size();
   }
 
   /** About how many lines a usual terminal shows so far. */

@@ -125,7 +125,7 @@ public final class PlanSection {
     Optional<String> keys = isFull ? askedKeys.of(first) : askedKeys.onScreen(first);
     page.item(INDENT, lead, line.title() + (keys.isPresent() ? ":" : "."));
     if (keys.isPresent()) {
-      page.spaced(indent, "", keys.get());
+      page.spaced(indent, "", page.spelled(keys.get()));
     }
     if (!line.caution().isEmpty()) {
       page.paragraph(indent, line.caution());
@@ -264,7 +264,7 @@ public final class PlanSection {
       page.heading(INDENT, Style.STRONG, PlanPath.CONTINGENCIES);
     }
     for (PlanPath.Contingency each : all) {
-      page.item(INDENT, "- ", each.steps() + ": " + each.instruction().text());
+      page.instruction(INDENT, "- ", each.steps() + ": " + each.instruction().text());
       commands(each.instruction(), INDENT);
     }
   }
@@ -288,7 +288,7 @@ public final class PlanSection {
                 + ":");
         Optional<String> keys = askedKeys.of(action);
         if (keys.isPresent()) {
-          page.spaced(INDENT, "", keys.get());
+          page.spaced(INDENT, "", page.spelled(keys.get()));
         }
         logsNearby(action, INDENT);
         instructions(advice.inFull(), advice.risk(), INDENT);
@@ -306,18 +306,18 @@ public final class PlanSection {
 
   private void commands(Advice.Instruction instruction, int indent) throws IOException {
     for (Command command : instruction.commands()) {
-      page.command(indent + INDENT, lists.shortened(command));
+      page.terminalCommand(indent + INDENT, lists.shortened(command));
     }
   }
 
   private void instructions(List<Advice.Instruction> all, String risk, int indent)
       throws IOException {
     for (Advice.Instruction instruction : all) {
-      page.item(indent, "- ", instruction.text());
+      page.instruction(indent, "- ", instruction.text());
       commands(instruction, indent);
     }
     if (risk != null) {
-      page.item(indent, "Risk: ", risk);
+      page.instruction(indent, "Risk: ", risk);
     }
   }
 }

@@ -107,7 +107,7 @@ public final class SummaryText {
       Optional<NextCommand> next = causes.gravest().flatMap(NextCommand::after);
       if (next.isPresent()) {
         page.heading(2, Style.FAINT, next.get().tip());
-        page.offered(2, next.get().command());
+        page.command(4, next.get().command());
       }
       page.heading(2, Style.FAINT, background(causes));
       fingerprints(causes.fingerprints());
@@ -152,9 +152,7 @@ public final class SummaryText {
 
   private void lastLine(Causes causes, String tip) throws IOException {
     page.heading(
-        2,
-        Style.FAINT,
-        tip + "Proof: --verbose. See " + page.named("explain " + causes.ids().get(0)));
+        2, Style.FAINT, tip + "Proof: --verbose. See logdiff explain " + causes.ids().get(0));
   }
 
   /** What comes before the plan. */
@@ -223,8 +221,8 @@ public final class SummaryText {
 
   private String background(Causes causes) {
     List<String> ids = causes.ids();
-    return "Background: "
-        + page.named("explain " + ids.get(0))
+    return "Background: logdiff explain "
+        + ids.get(0)
         + (ids.size() == 1 ? "" : " (also " + String.join(", ", ids.subList(1, ids.size())) + ")");
   }
 
