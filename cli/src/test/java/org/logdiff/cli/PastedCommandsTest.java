@@ -58,6 +58,51 @@ class PastedCommandsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"--plan", "-kv"})
+  void theCommandThatSavesTheKeysConfirmsThatAndPrintsNoSecondPlan(String option) throws Exception {
+    String plan = run(TestConsole.pipe(), words(copy(TOMBSTONE), "1 2 3 " + option)).out();
+    String saving =
+        commandsWithInputs(plan).stream()
+            .filter(each -> each.contains("--disputed-keys"))
+            .findFirst()
+            .orElseThrow();
+    Path saved = folder.resolve("disputed-values.jsonl");
+    String[] arguments =
+        Stream.of(split(saving))
+            .map(word -> word.matches(".*\\.(jsonl|sh)") ? folder.resolve(word).toString() : word)
+            .toArray(String[]::new);
+    TestConsole pasted = TestConsole.pipe();
+
+    assertEquals(1, Program.run(pasted.console, arguments), pasted.err());
+    assertEquals(1, Files.readAllLines(saved).size());
+    assertTrue(pasted.out().endsWith("\nSaved 1 key in " + saved + "\n"), pasted.out());
+    assertFalse(pasted.out().contains("What to do"), pasted.out());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lost-tombstone", "lost-tombstone-and-abort-zookeeper"})
+  void aBackupIsNamedAfterItsBroker(String name) throws Exception {
+    Path sample = copy(name);
+    String backUp =
+        run(TestConsole.pipe(), words(sample, "1 2 3 --plan"))
+            .out()
+            .lines()
+            .filter(line -> line.contains("cp -a"))
+            .findFirst()
+            .orElseThrow();
+    Path backups = Files.createDirectory(folder.resolve("the backups"));
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", backUp);
+    shell.environment().put("BACKUP_DIR", backups.toString());
+    shell.environment().put("BROKER_LOG_DIR", Samples.named(name).broker("kafka2").toString());
+
+    assertEquals(0, shell.start().waitFor());
+    try (Stream<Path> made = Files.list(backups)) {
+      String names = made.map(each -> each.getFileName().toString()).toList().toString();
+      assertTrue(names.matches("\\[copy\\.broker-2\\.\\w{6}]"), names);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"-k, --key user-17", "-v, --key sha256:9da2aeb24657b466"})
   void theCommandForTheCleanerHasTheKeyAsFarAsItIsShown(String option, String key)
       throws Exception {

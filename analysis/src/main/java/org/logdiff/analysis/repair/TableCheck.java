@@ -55,6 +55,7 @@ public final class TableCheck {
   private boolean hasOldForm;
   private long rows;
   private long uncheckedRows;
+  private long uncheckedAccepts;
   private long unmatchedRows;
   private long keptRows;
 
@@ -106,6 +107,7 @@ public final class TableCheck {
       return;
     }
     uncheckedRows += standing == Standing.CHECKED ? 0 : 1;
+    uncheckedAccepts += row.accepts() && standing != Standing.CHECKED ? 1 : 0;
     unmatchedRows += mayBeFailedLookup(row) ? 1 : 0;
     keptRows += row.decision().deletes() ? 0 : 1;
   }
@@ -234,6 +236,7 @@ public final class TableCheck {
   }
 
   /**
+   * @param uncheckedAccepts the unchecked rows that only accept the proposal
    * @param unmatchedRows those that a failed lookup may have filled in
    * @param changedControls those that it contradicts, and whose fate is no longer known
    */
@@ -242,12 +245,20 @@ public final class TableCheck {
       long rows,
       long keptRows,
       long uncheckedRows,
+      long uncheckedAccepts,
       long unmatchedRows,
       boolean hasOldForm,
       long changedControls) {}
 
   public Result result() {
     return new Result(
-        all, rows, keptRows, uncheckedRows, unmatchedRows, hasOldForm, unknownControls);
+        all,
+        rows,
+        keptRows,
+        uncheckedRows,
+        uncheckedAccepts,
+        unmatchedRows,
+        hasOldForm,
+        unknownControls);
   }
 }

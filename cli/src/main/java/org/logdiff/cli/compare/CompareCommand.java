@@ -553,7 +553,18 @@ public final class CompareCommand extends ConsoleCommand {
                         .with(console.printable().inputs())
                         .render(shown.plan(), script))
             && written;
-    allWritten &= pages.writeKeys(console, shown, keys.decoder());
+    allWritten &=
+        pages.writeKeys(
+            console,
+            shown,
+            keys.decoder(),
+            saved -> {
+              // A plan's command for the keys has --quiet, so that it prints no second plan.
+              if (detail == Detail.QUIET) {
+                output.writeText(
+                    console, text -> text.append(console.printable().text(saved) + "\n"));
+              }
+            });
     return monitoring.write(
                 console,
                 shown.report(),

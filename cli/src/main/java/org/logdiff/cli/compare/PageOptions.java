@@ -3,6 +3,7 @@ package org.logdiff.cli.compare;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -14,6 +15,7 @@ import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.step.DecisionTable;
 import picocli.CommandLine.Option;
 
@@ -76,10 +78,14 @@ public final class PageOptions {
   /**
    * Writes the affected and the disputed keys, if they are wanted.
    *
+   * @param confirm is told how many disputed keys are saved, if their file is complete
    * @return false if they could not all be written; this has then been complained about
    */
   public boolean writeKeys(
-      Console console, Result<ComparisonReport> result, RecordDecoder decoder) {
+      Console console,
+      Result<ComparisonReport> result,
+      RecordDecoder decoder,
+      Consumer<String> confirm) {
     Set<String> gaps = new LinkedHashSet<>();
     boolean written =
         FormOptions.writeTo(
@@ -90,7 +96,7 @@ public final class PageOptions {
     String option = keys == null ? "--deleted-keys" : "--keys";
     gaps.forEach(gap -> console.complain(option + ": the list may be incomplete: " + gap));
     written &= writeDecisionTable(console, result, decoder);
-    return writeDisputedKeys(console, result, decoder) && written && gaps.isEmpty();
+    return writeDisputedKeys(console, result, decoder, confirm) && written && gaps.isEmpty();
   }
 
   private boolean writeDecisionTable(
@@ -124,22 +130,29 @@ public final class PageOptions {
   }
 
   private boolean writeDisputedKeys(
-      Console console, Result<ComparisonReport> result, RecordDecoder decoder) {
+      Console console,
+      Result<ComparisonReport> result,
+      RecordDecoder decoder,
+      Consumer<String> confirm) {
     Set<String> gaps = new LinkedHashSet<>();
+    long[] saved = {0};
     boolean written =
         FormOptions.writeTo(
             disputedKeys,
             true,
             console,
-            out -> {
-              if (new DisputedKeysFile(console.view(), console.brokerNames(), decoder)
-                          .write(result, isAlsoDecided, out, gaps)
-                      == 0
-                  && gaps.isEmpty()) {
-                console.complain(
-                    "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");
-              }
-            });
+            out ->
+                saved[0] =
+                    new DisputedKeysFile(console.view(), console.brokerNames(), decoder)
+                        .write(result, isAlsoDecided, out, gaps));
+    if (disputedKeys != null && written && gaps.isEmpty()) {
+      if (saved[0] == 0) {
+        console.complain(
+            "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");
+      } else {
+        confirm.accept("Saved " + Phrases.count(saved[0], "key", "keys") + " in " + disputedKeys);
+      }
+    }
     gaps.forEach(gap -> console.complain("--disputed-keys: the list may be incomplete: " + gap));
     return written && gaps.isEmpty();
   }

@@ -39,7 +39,7 @@ public record Prompt(
 
   /** The options that show another view of the same answer. */
   private static final List<String> VIEWS =
-      List.of("--plan", "--verbose", "--by-partition", "--keys -", "-v", "--quiet", "-q");
+      List.of("--plan", "--verbose", "--by-partition", "--keys -");
 
   private static final String OPTION = "--?[a-z][a-z-]*+(?: -(?!\\S))?";
 
@@ -90,8 +90,7 @@ public record Prompt(
     if (!takes.test(option.split(" ", 2)[0])) {
       return Optional.of(COMPARISON + " " + option);
     }
-    List<String> words = new ArrayList<>(OutputArguments.without(running));
-    words.removeAll(VIEWS);
+    List<String> words = OutputArguments.without(running);
     String again = String.join(" ", words);
     return again.length() <= LONGEST_REPEATED
             && words.stream().allMatch(word -> Shell.word(word).equals(word))

@@ -50,7 +50,9 @@ public final class FindingPageRenderer {
     }
     page.blank();
     page.heading(
-        0, Style.FAINT, "For a report with your own steps, checks and commands, use --plan.");
+        0,
+        Style.FAINT,
+        "For your own steps, with checks and commands, repeat the run with --plan.");
   }
 
   private void blocks(Node parent, int indent, Page page) throws IOException {

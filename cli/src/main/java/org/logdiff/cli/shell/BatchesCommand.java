@@ -115,6 +115,9 @@ abstract class BatchesCommand extends SessionCommand {
     Optional<ShownPage> earlier =
         session().page().filter(page -> isPage && page.filter().equals(filter));
     Window window = earlier.map(page -> turned(page, form)).orElseGet(() -> fromHere(filter));
+    boolean isFirstPage =
+        window.offsets().first() <= Math.max(0, filter.span().first())
+            && earlier.filter(page -> page.form() == form).isEmpty();
     if (isBack && isPage) {
       window = lists.lastOf(window, most);
     }
@@ -132,8 +135,10 @@ abstract class BatchesCommand extends SessionCommand {
           isBack
               ? "Repeat the command for the previous page, or leave out --back for the next."
               : lists.isFull()
-                  ? "Repeat the command for the next page, or add --back for the previous one."
-                  : "The list ends here. Add --back for the previous page.");
+                  ? "Repeat the command for the next page"
+                      + (isFirstPage ? "." : ", or add --back for the previous one.")
+                  : "The list ends here."
+                      + (isFirstPage ? "" : " Add --back for the previous page."));
     }
     long here = session().position().offset().orElse(0);
     if (offsets == null

@@ -134,12 +134,17 @@ public final class ShellStart {
 
   /** Whoever sees this for the first time, in the middle of an incident, must know how to begin. */
   private static void greet(Session session) {
-    int brokers = session.holdings().brokers().size();
-    int partitions = session.holdings().partitions().size();
+    Holdings holdings = session.holdings();
+    int brokers = Math.min(holdings.names().count(), holdings.brokers().size());
+    int controllers = holdings.brokers().size() - brokers;
+    int partitions = holdings.partitions().size();
     session.say(
-        "%s, %s."
+        "%s%s, %s."
             .formatted(
                 Phrases.count(brokers, "broker", "brokers"),
+                controllers == 0
+                    ? ""
+                    : ", " + Phrases.count(controllers, "controller", "controllers"),
                 Phrases.count(partitions, "partition", "partitions")));
     session.say(
         "'%s' shows what is wrong; 'help' lists all commands."

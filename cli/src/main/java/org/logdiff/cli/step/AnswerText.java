@@ -29,6 +29,24 @@ record AnswerText(Consumer<String> out) {
     }
   }
 
+  private static String whyUnchecked(TableCheck.Result table) {
+    if (table.changedControls() > 0) {
+      return "it contradicts control keys that the application may have deleted or created since";
+    }
+    if (table.controls().live().right() + table.controls().deleted().right() == 0) {
+      return "no control row confirms it";
+    }
+    String accepts = "\"accept\" only repeats logdiff's proposal";
+    String tooFew = "too few control rows with similar keys confirm it";
+    if (table.uncheckedAccepts() == 0) {
+      return tooFew;
+    }
+    return table.uncheckedAccepts() == table.uncheckedRows()
+        ? accepts
+        : "%s (%s), and for the others %s"
+            .formatted(accepts, keys(table.uncheckedAccepts()), tooFew);
+  }
+
   private void showTable(FilledTable.Read read) {
     TableCheck.Result table = read.checked();
     long live = table.controls().live().right();
@@ -49,13 +67,7 @@ record AnswerText(Consumer<String> out) {
     } else if (table.uncheckedRows() > 0) {
       out.accept(
           "  The answer could not be checked for %s, because %s."
-              .formatted(
-                  keys(table.uncheckedRows()),
-                  table.changedControls() > 0
-                      ? "it contradicts control keys that the application may have deleted or created since"
-                      : live + deleted == 0
-                          ? "no control row confirms it"
-                          : "the rows say accept, or too few control rows with such keys confirm it"));
+              .formatted(keys(table.uncheckedRows()), whyUnchecked(table)));
     } else if (table.keptRows() > 0 && deleted == 0) {
       out.accept("  Without a deleted control key, it could not be checked for soft-deleted rows.");
     }

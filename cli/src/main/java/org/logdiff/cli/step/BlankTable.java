@@ -15,7 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
 import org.logdiff.analysis.repair.ControlId;
@@ -30,6 +33,7 @@ import org.logdiff.cli.decide.FilledTable;
 import org.logdiff.cli.decide.KnownKey;
 import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.ConnectJson;
+import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
@@ -51,6 +55,7 @@ final class BlankTable {
   private final BitSet keys = new BitSet();
   private final RecordDecoder decoder;
   private final KeyColumns fields;
+  private final Set<String> topicsWithNumbers = new TreeSet<>();
   private int mostValues = 1;
   private int digest;
 
@@ -63,6 +68,10 @@ final class BlankTable {
   void add(SavedKey key) {
     keys.set(key.number());
     fields.add(key);
+    if (ReadableKeys.text(key.key()).isEmpty()
+        && ReadableKeys.number(key.key()).equals(Optional.of(key.readable()))) {
+      topicsWithNumbers.add(key.topic());
+    }
     Part part = parts.computeIfAbsent(key.topic(), any -> new Part());
     part.rows++;
     part.rowsByGroup.merge(FilledTable.groupOf(key.topic(), key.readable()), 1, Integer::sum);
@@ -79,6 +88,11 @@ final class BlankTable {
     return parts.entrySet().stream()
         .map(each -> each.getValue().rows + " of " + each.getKey())
         .collect(Collectors.joining(", "));
+  }
+
+  /** The topics with binary keys that the table shows as numbers, only because of their length. */
+  List<String> topicsWithNumbers() {
+    return List.copyOf(topicsWithNumbers);
   }
 
   /** The owners may be filling in an earlier table, so other keys get another name. */

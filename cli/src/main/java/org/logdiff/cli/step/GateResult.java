@@ -141,6 +141,11 @@ final class GateResult {
           "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. If a row has several values, copy the decision beside the right one. Some rows test the answer, and are never written.");
       out.accept(
           "  - For each topic, a list of all keys that exist today, with one key on each line and a last line END. A key with several fields needs a named column for each. A list that was read from the topic, or from a store that the topic fills, passes the checks and proves nothing.");
+      if (!table.topicsWithNumbers().isEmpty()) {
+        out.accept(
+            "The table shows binary keys of %s as numbers, because they have 4 or 8 bytes, as those of Kafka's IntegerSerializer and LongSerializer do. If they are not numbers, a lookup by that column fails. The comparison's --keys FILE lists their bytes."
+                .formatted(Phrases.joined(table.topicsWithNumbers())));
+      }
       out.accept("The table of the undecided keys is " + table.path(stem));
     }
   }

@@ -161,6 +161,13 @@ class ListsTest {
   }
 
   @Test
+  void onlyALaterPageOffersThePreviousOne() {
+    assertTrue(out(LOST_ABORT, "batches 99").endsWith("The list ends here.\n"));
+    assertFalse(out(LOST_ABORT, "batches 1").contains("--back"));
+    assertTrue(out(LOST_ABORT, "batches 1; batches 1").contains("--back"));
+  }
+
+  @Test
   void aNumberThatNoFindingHasIsAnOffset() {
     assertEquals(out(LOST_ABORT, "show record 7"), out(LOST_ABORT, "findings > /dev/null; show 7"));
   }

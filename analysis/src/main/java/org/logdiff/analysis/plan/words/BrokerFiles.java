@@ -33,6 +33,17 @@ final class BrokerFiles {
   /** The folders that {@link #moveDeleted} and {@link #copyDeleted} have made. */
   static final String SAVED_DELETED = "\"${BACKUP_DIR:?}\"/deleted.*";
 
+  private static final String COPY = "copy";
+
+  /**
+   * The same command runs on each broker, so it reads the id from the log dir: node.id under KRaft,
+   * and broker.id with ZooKeeper.
+   */
+  private static final List<String> INTO_NEW_COPY =
+      List.of(
+          "\"$(mktemp -d \"${BACKUP_DIR:?}/copy.broker-$(sed -n",
+          "'s/^[bn].*\\.id=//p' meta.properties).XXXXXX\")\")");
+
   private BrokerFiles() {}
 
   static String checkDown(List<Broker> brokers) {
@@ -63,7 +74,7 @@ final class BrokerFiles {
    * @param files relative to the log dir
    */
   static List<Command> copy(List<String> files) {
-    return toBackup("cp -a", "copy", files);
+    return toBackup("cp -a", COPY, files);
   }
 
   /**
@@ -165,7 +176,7 @@ final class BrokerFiles {
         .and("; do")
         .and("[ ! -e \"$name\" ] || set -- \"$@\" \"$name\"; done &&")
         .and(program + " \"$@\"")
-        .and(newFolder(folder) + ")");
+        .and(into(folder));
   }
 
   /** A shell expression that makes a new directory for a backup, and gives its path. */
@@ -173,9 +184,14 @@ final class BrokerFiles {
     return "\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(name + ".XXXXXX") + ")\"";
   }
 
+  /** The end of a command that runs in the log dir. */
+  private static List<String> into(String folder) {
+    return folder.equals(COPY) ? INTO_NEW_COPY : List.of(newFolder(folder) + ")");
+  }
+
   private static Command command(String program, List<String> files, String folder) {
     return Command.of("(cd " + LOG_DIR + " &&", program)
         .and(files.stream().map(Shell::path).toList())
-        .and(newFolder(folder) + ")");
+        .and(into(folder));
   }
 }

@@ -18,6 +18,10 @@ record KeyRepairWords(Subject subject) {
   private static final String SAVED = "disputed-values.jsonl";
   private static final String SCRIPT = "write-keys.sh";
   private static final String SAVING = "--disputed-keys " + SAVED;
+
+  /** Otherwise the comparison would print a second plan, whose steps can have other numbers. */
+  private static final String QUIET = "--quiet";
+
   private static final String PUT_BACK_ALL = "--put-back-all";
   private static final String CLUSTER = "\"$BOOTSTRAP_SERVER\" \"${COMMAND_CONFIG:-}\"";
 
@@ -36,9 +40,9 @@ record KeyRepairWords(Subject subject) {
                 + (saving.text().contains("--also-decided") ? "." : ", and add --also-decided."),
             saving)
         .say(
-            "Check that the file has "
+            "Check that it has saved "
                 + (keys == 1 ? "the key" : "all " + keys + " keys")
-                + ", and is not reported as incomplete.")
+                + ", and does not call the file incomplete.")
         .build();
   }
 
@@ -162,12 +166,13 @@ record KeyRepairWords(Subject subject) {
     if (known.commandLine().isEmpty()
         || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {
       return Command.comparison()
-          .and(options, "--also-decided")
+          .and(QUIET, options, "--also-decided")
           .andPartitions(subject.directories());
     }
     return QuestionWords.again(
         new Premises.Answer(
             List.of(), false, OutputArguments.without(known.commandLine()), known.stated(), false),
+        QUIET,
         options);
   }
 

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The options with which a comparison writes files. A printed command must not overwrite those. */
+/**
+ * The options with which a comparison writes files, or chooses how much it prints. A printed
+ * command must not overwrite those files.
+ */
 public final class OutputArguments {
   public static final List<String> FILES =
       List.of(
@@ -27,7 +30,15 @@ public final class OutputArguments {
   /** These only shape such a file, and some are refused without it. */
   private static final Set<String> WITH_VALUE = Set.of("--finding", "--run-name", "--max-keys");
 
-  private static final Set<String> FLAGS = Set.of("--plan", "--show-values", "--manifest");
+  private static final Set<String> FLAGS =
+      Set.of(
+          "--plan",
+          "--verbose",
+          "--quiet",
+          "--by-partition",
+          "--all",
+          "--show-values",
+          "--manifest");
 
   /** The short form of --json, perhaps after other short flags, and perhaps with its value. */
   private static final Pattern SHORT_JSON = Pattern.compile("(-[kqv]*)j(.*)", Pattern.DOTALL);
@@ -48,6 +59,10 @@ public final class OutputArguments {
         boolean doesValueFollow = json.matches() ? json.group(2).isEmpty() : name.equals(word);
         if (doesValueFollow && given.hasNext()) {
           given.next();
+        }
+      } else if (word.matches("-[kqv]+")) {
+        if (word.contains("k")) {
+          kept.add("-k");
         }
       } else if (!FLAGS.contains(name)) {
         kept.add(word);

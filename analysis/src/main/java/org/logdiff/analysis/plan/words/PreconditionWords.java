@@ -66,7 +66,9 @@ final class PreconditionWords {
           broker
               + " is running"
               + (subject.has(Provision.BROKER_MAY_BE_STOPPED)
-                  ? " (if it is stopped, check it with logdiff start before you start it)"
+                  ? " (if it is stopped, check it with logdiff start before you start it; the answer NOT SAFE is expected for "
+                      + subject.partitions()
+                      + ", so only another fault forbids the start)"
                   : "");
       case DIRECTORY_DROPPED ->
           broker + " no longer has " + subject.one("the directory", "any of the directories");

@@ -193,8 +193,8 @@ public final class QuestionWords {
     return again(known, placeholder);
   }
 
-  /** The command of this run, with a further option. */
-  static Command again(Premises.Answer known, String option) {
+  /** The command of this run, with further options. */
+  static Command again(Premises.Answer known, String... options) {
     List<String> parts = new ArrayList<>(List.of("logdiff"));
     if (known.commandLine().isEmpty()) {
       parts.add(Command.ALL_BROKERS);
@@ -203,7 +203,7 @@ public final class QuestionWords {
     // After "--" every argument is a directory.
     int end = parts.contains("--") ? parts.indexOf("--") : parts.size();
     parts.addAll(
-        end, Stream.concat(known.stated().stream().map(Shell::word), Stream.of(option)).toList());
+        end, Stream.concat(known.stated().stream().map(Shell::word), Stream.of(options)).toList());
     return new Command(parts);
   }
 }

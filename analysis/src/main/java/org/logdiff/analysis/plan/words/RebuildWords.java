@@ -455,9 +455,9 @@ record RebuildWords(Subject subject) {
                     + " The leader must still be the same.")
         .asking(STOP)
         .say(
-            "On its host, simulate its start, and check that it finds nothing outside "
+            "On its host, simulate its start. Expect an error such as NOT SAFE for "
                 + subject.partitions()
-                + ". To compare uncompacted partitions too, give the other brokers' copies after --beside instead.",
+                + ", which this step repairs, and go on if it finds nothing else. To compare uncompacted partitions too, give the other brokers' copies after --beside instead.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .ifFails(OTHER_FAULT_OF_START)

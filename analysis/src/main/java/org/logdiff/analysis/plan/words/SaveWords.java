@@ -258,10 +258,7 @@ public record SaveWords(Subject subject) {
         .build();
   }
 
-  /**
-   * The sentence with which a step's title names its precautions; empty if it has none. A pause for
-   * a marker alone is named only where its end is shown too.
-   */
+  /** The sentence with which a step's title names its precautions; empty if it has none. */
   static String lead(Plan.Step step, boolean isOnFirstScreen) {
     ActionType type = step.actions().get(0).type();
     if (isOnFirstScreen && (type instanceof FileAction || type instanceof ApplicationAction)) {
@@ -273,9 +270,7 @@ public record SaveWords(Subject subject) {
             .distinct()
             .toList();
     boolean pauses =
-        step.precautions().stream()
-            .filter(each -> each.type() == ClusterAction.PAUSE_COMPACTION)
-            .anyMatch(each -> !isOnFirstScreen || !new Subject(each).findings().isEmpty());
+        step.precautions().stream().anyMatch(each -> each.type() == ClusterAction.PAUSE_COMPACTION);
     if (saved.isEmpty()) {
       return pauses ? "Pause compaction. " : "";
     }
