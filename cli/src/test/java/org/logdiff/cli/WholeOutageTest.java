@@ -121,6 +121,15 @@ class WholeOutageTest {
         .assertIs(0, "torn-tail");
   }
 
+  @Test
+  void aTornTailThatTheLogAndItsIndexShowIsToldOnce() throws IOException {
+    cluster.inSync(0).inSync(1).cut(2, 0);
+    indexAnAbortBeyondTheLogEnd();
+
+    onAll("compare", "-p", "foo-0", "--brokers-were", "down", "--verbose")
+        .assertIs(3, "foo-0: undetermined, 1 warning");
+  }
+
   private void indexAnAbortBeyondTheLogEnd() throws IOException {
     Files.write(
         cluster.broker(2).resolve("foo-0/00000000000000000036.txnindex"),

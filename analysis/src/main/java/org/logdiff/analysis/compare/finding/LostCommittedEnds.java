@@ -1,6 +1,8 @@
 package org.logdiff.analysis.compare.finding;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -22,8 +24,12 @@ public record LostCommittedEnds(
     List<Replica> replicas, Placement placement, TopicConfiguration settings) {
   /** The same findings, with the torn tails that cost committed records marked as such. */
   public List<Finding> markedIn(List<Finding> findings) {
+    // The log and its transaction index can both show one torn tail.
+    Set<String> told = new HashSet<>();
     return findings.stream()
         .map(each -> each.kind() == FindingKind.TORN_TAIL ? marked(each) : each)
+        .filter(
+            each -> !each.detail().has(Detail.Fact.LOST_COMMITTED_END) || told.add(each.summary()))
         .toList();
   }
 
