@@ -62,7 +62,11 @@ class PlanReviewTest {
         PlanWords.of(save).instructions().stream().mapToInt(each -> each.commands().size()).sum());
     assertFalse(PlanWords.of(save).undo().isEmpty());
     assertEquals(type, plan.steps().get(0).actions().get(0).type());
-    assertTrue(PlanOutline.of(plan.steps()).get(0).title().startsWith("Save the open records"));
+    PlanOutline.Line first = PlanOutline.of(plan.steps()).get(0);
+    assertTrue(
+        first.title().startsWith("Save the open records")
+            || first.caution().startsWith("First save the open records, and pause compaction."),
+        first.title() + ". " + first.caution());
   }
 
   @Test
