@@ -43,9 +43,6 @@ public final class Gate {
   private boolean hasPassed;
   private boolean hasNewAnswers;
 
-  /** Whoever undoes an answer or a statement may not mean the keys that the files have decided. */
-  private boolean undoesUnproven;
-
   /**
    * @param logs empty if the replicas were not fetched
    * @throws BadInput if the logs have changed so that the change is not safe
@@ -56,14 +53,7 @@ public final class Gate {
     this.request = request;
     store = decisions.store();
     grownTopics = AddedPartitions.grownTopics(decisions);
-    if (request.writesAll()) {
-      decisions.forEach(
-          key ->
-              undoesUnproven |=
-                  decisions.isPutBack(key)
-                      && request.isWanted().test(key)
-                      && !isProvenByFiles(key));
-    }
+
     routes = new Routes(decisions, this::isSuperseded);
     forEach(this::examine);
   }
@@ -247,7 +237,7 @@ public final class Gate {
       return decisions.isProven(key) ? Concern.AGAINST_PROOF : Concern.AGAINST_PROPOSAL;
     } else if (ruling.ground() == Ground.PUT_BACK && decision.deletes()) {
       return Concern.UNDO_DELETES;
-    } else if (ruling.ground() == Ground.PUT_BACK && undoesUnproven && isProvenByFiles(key)) {
+    } else if (ruling.ground() == Ground.PUT_BACK && isProvenByFiles(key)) {
       return Concern.AGAINST_PROOF;
     } else if (ruling.isOfOwners()
         && (store.isReversedBy(key, decision)

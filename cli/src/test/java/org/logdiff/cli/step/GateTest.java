@@ -519,6 +519,20 @@ class GateTest {
   }
 
   @Test
+  void theUndoOfARepairThatTheFilesHaveProvenNeedsAnApproval() throws IOException {
+    save();
+    Files.writeString(
+        topic.saved, Files.readString(topic.saved).replace("\"proven\":false", "\"proven\":true"));
+    topic.step(0, "decide");
+    assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+
+    String said = topic.step(0, "decide", "--put-back-all", "--undo");
+
+    assertSays(said, "For 2 keys, the answer contradicts what the comparison has proven");
+    assertTrue(topic.needsApproval());
+  }
+
+  @Test
   void aStatementDeletesNoKeyThatAListCannotDecide() throws IOException {
     save();
     topic.editSaved("\"proven\":false", "\"proven\":true,\"stated\":true");
