@@ -69,7 +69,8 @@ class ResultTest {
     for (PartitionReport report : COMPARED.report().partitions()) {
       PartitionResult result = COMPARED.partition(report.partition());
       assertEquals(ReleasedRecords.brief(result), Brief.of(report));
-      assertEquals(ReleasedRecords.overallRemedy(result), OverallRemedy.of(report));
+      assertEquals(
+          ReleasedRecords.overallRemedy(result, command -> command), OverallRemedy.of(report));
       assertEquals(result.assessment().correctNames(), Trust.of(report).right());
     }
   }

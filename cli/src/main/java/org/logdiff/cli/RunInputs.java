@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.logdiff.analysis.plan.words.OutputArguments;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.GivenInputs;
 import picocli.CommandLine.Model.ArgSpec;
@@ -25,7 +27,9 @@ final class RunInputs {
           "--controller-config",
           "--config",
           "--broker-logs",
-          "--ignore-ids");
+          "--ignore-ids",
+          GivenInputs.KNOWN,
+          GivenInputs.OF_COPIES);
 
   private static final Set<String> DIRECTORY_LABELS = Set.of("DIR", "PATH");
 
@@ -48,7 +52,7 @@ final class RunInputs {
         options.add(new GivenInputs.Option(name, null));
       } else if (option != null) {
         option.originalStringValues().stream()
-            .filter(value -> !UNFIT.matcher(value).matches())
+            .filter(value -> !UNFIT.matcher(value).matches() && !isOverwritten(value, run))
             .forEach(value -> options.add(new GivenInputs.Option(name, value)));
       }
     }
@@ -63,6 +67,16 @@ final class RunInputs {
                     .findOption(option)
                 != null,
         console.brokerNames()::count);
+  }
+
+  /** A report that replaces the file of --known would mute this run's findings in the next one. */
+  private static boolean isOverwritten(String file, ParseResult run) {
+    return OutputArguments.FILES.stream()
+        .filter(run::hasMatchedOption)
+        .flatMap(name -> run.matchedOption(name).originalStringValues().stream())
+        .anyMatch(
+            output ->
+                new File(output).toURI().normalize().equals(new File(file).toURI().normalize()));
   }
 
   private static List<String> directories(ParseResult run) {

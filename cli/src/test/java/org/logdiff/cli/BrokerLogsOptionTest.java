@@ -305,7 +305,7 @@ class BrokerLogsOptionTest {
     String text = run(1, "--verbose");
     assertTrue(
         text.matches(
-            "(?s).*depends on it:\\s+- The brokers' text logs seem to be in \\S*3\\.9\\.1/logs\\.\\s+- The brokers' server.log and state-change.log can tell, if they reach back to each broker's last start before 20.*: add --broker-logs PATH\\..*"),
+            "(?s).*depends on it:\\s+- The brokers' text logs seem to be in \\S*3\\.9\\.1/logs\\.\\s+- The brokers' server.log and state-change.log can tell, if they reach back to each broker's last start before 20.*: repeat this run with --broker-logs PATH\\..*"),
         text);
   }
 

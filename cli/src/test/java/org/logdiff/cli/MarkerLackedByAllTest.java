@@ -123,7 +123,7 @@ class MarkerLackedByAllTest {
         expect(
             1,
             cluster.compare("--plan"),
-            "add --plan and follow that plan",
+            "repeat it with --plan and follow that plan",
             "--transaction orders-0:7:1");
     assertFalse(first.out().contains("replaced-markers.txt"), first.out());
 

@@ -162,7 +162,7 @@ class NextElectionTest {
     cluster.killed(3).shortened(3, 0).offline(0, 1, 1);
     cluster.set("unclean.leader.election.enable", "true");
     assertSays("Only if Kafka is down on broker 3, start broker 1 first", start(3));
-    assertSays("If Kafka runs there, leave out this step", start(3));
+    assertSays("If Kafka runs there, skip this step", start(3));
   }
 
   @Test

@@ -152,6 +152,54 @@ class PastedCommandsTest {
   }
 
   @Test
+  void aStatementAboutTheCopiesIsRepeatedOnlyForTheSameCopies() throws Exception {
+    String[] words = words(copy(TOMBSTONE), "1 2 3 --plan --brokers-were down");
+
+    List<String> printed = commandsWithInputs(run(TestConsole.pipe(), words).out());
+
+    // The first command saves the keys, and the second compares new copies.
+    assertEquals(
+        List.of(true, false),
+        printed.stream().map(each -> each.contains(" --brokers-were down")).toList(),
+        printed::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"report.json, true", "known, false"})
+  void knownFindingsAreRepeatedUnlessTheRunOverwritesThem(String report, boolean isRepeated)
+      throws Exception {
+    Path known = Files.writeString(folder.resolve("known"), "0123456789abcdef01234567\n");
+    String[] words =
+        Stream.concat(
+                Stream.of(words(copy(TOMBSTONE), "1 2 3 --plan")),
+                Stream.of("--known=" + known, "--json=" + folder.resolve(report)))
+            .toArray(String[]::new);
+
+    List<String> printed = commandsWithInputs(run(TestConsole.pipe(), words).out());
+
+    assertEquals(isRepeated, printed.get(1).contains(" --known "), printed::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'2,3', '--away 2,3 '", "'2,kafka3', ''"})
+  void otherFilesGetTheOutagesOnlyByNodeId(String away, String repeated) {
+    GivenInputs inputs =
+        new GivenInputs(
+            List.of("copies"),
+            List.of(
+                new GivenInputs.Option("--away", away),
+                new GivenInputs.Option("--no-unclean-election", null),
+                new GivenInputs.Option(GivenInputs.OF_COPIES, "down")),
+            (command, option) -> true,
+            () -> 3);
+
+    assertEquals(repeated + "--no-unclean-election", inputs.statementsForCluster());
+    assertEquals(
+        "logdiff start /data " + repeated + "--no-unclean-election",
+        inputs.stating(Command.of("logdiff start", "/data")).text());
+  }
+
+  @Test
   void aClusterTakesThePlaceOfTheDirectories() {
     GivenInputs inputs =
         new GivenInputs(

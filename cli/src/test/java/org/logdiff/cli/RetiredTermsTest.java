@@ -29,6 +29,12 @@ class RetiredTermsTest {
   private static final Pattern CITATION =
       Pattern.compile("\\b([Ll]aw [A-Z]|section \\d|[Rr]ow [a-z]|5\\.[1-7] [a-z])\\b");
 
+  /** People type what is printed, so a step prints the command that it means. */
+  private static final Pattern EDIT_OF_COMMAND =
+      Pattern.compile(
+          "(?i)\\b(leave (it |such a partition |[^.\"]{0,40}partitions? [^.\"]{0,20})?out\\b|out of this step|omit|add --[a-z-]+"
+              + "|give\\b[^.]{0,90}(instead|in place of)|in its place in|correct the list)");
+
   /** Comments are matched so that the quotes in them are passed over. */
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -52,6 +58,27 @@ class RetiredTermsTest {
     }
     assertTrue(sentences > 1000, sentences + " sentences");
     assertEquals(List.of(), found);
+  }
+
+  @Test
+  void noStepHasTheReaderEditItsCommands() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Path file : files(Path.of("analysis/src/main/java/org/logdiff/analysis/plan/words"))) {
+      TOKEN
+          .matcher(Files.readString(file).replaceAll("\"\\s+\\+ \"", ""))
+          .results()
+          .filter(token -> token.group().startsWith("\""))
+          .forEach(token -> note(EDIT_OF_COMMAND, file, token.group(), found));
+    }
+
+    // The first is the operator's answer, which no command may contain. The plan's reference names
+    // the others.
+    assertEquals(
+        List.of(
+            "QuestionWords.java: Add --no-unclean-election",
+            "RebuildWords.java: out of this step",
+            "RescueSaveWords.java: leave it out"),
+        found);
   }
 
   @Test

@@ -187,12 +187,20 @@ public final class Planner {
     if (sorted.stream().anyMatch(action -> action.type() == Note.START_LEADERS_FIRST)) {
       moveTo(Note.START_LEADERS_FIRST.phase(), Note.ASK_COORDINATOR, sorted);
     }
+    // A stopped broker starts only once, so its rebuild stays one step.
+    for (Action action : List.copyOf(sorted)) {
+      if (action.type() == REBUILD_BY_REASSIGNMENT && !starts.staysStopped(action.broker())) {
+        sorted.remove(action);
+        sorted.addAll(byConfirmation(action));
+      }
+    }
     sorted.sort(
         Comparator.comparing(Action::phase)
             .thenComparing(action -> action.type().getClass().getName())
             .thenComparingInt(action -> ((Enum<?>) action.type()).ordinal())
             // A stopped broker that is back lets the ISR do without the next one.
             .thenComparing(action -> !starts.staysStopped(action.broker()))
+            .thenComparing(Planner::isUnconfirmedRebuild)
             .thenComparing(Planner::nameOf));
     List<Plan.Step> steps = new ArrayList<>();
     for (int i = 0; i < sorted.size(); ) {
@@ -209,6 +217,21 @@ public final class Planner {
       i += together.size();
     }
     return Plan.of(steps, partitions);
+  }
+
+  /** The partitions whose fault is proven, and then those whose fault awaits a check. */
+  private static List<Action> byConfirmation(Action rebuild) {
+    Map<Boolean, List<Target>> parts =
+        rebuild.targets().stream().collect(Collectors.partitioningBy(Target::awaitsConfirmation));
+    return Stream.of(parts.get(false), parts.get(true))
+        .filter(part -> !part.isEmpty())
+        .map(rebuild::only)
+        .toList();
+  }
+
+  private static boolean isUnconfirmedRebuild(Action action) {
+    return action.type() == REBUILD_BY_REASSIGNMENT
+        && action.targets().stream().allMatch(Target::awaitsConfirmation);
   }
 
   private static void moveTo(Phase phase, ActionType type, List<Action> actions) {
@@ -295,7 +318,7 @@ public final class Planner {
       addAs(ways, byReassignment, REBUILD_ON_DISK, target -> true);
     }
     if (starts.mayRun(broker)) {
-      ways.add(starts.staysStopped(broker) ? 1 : 0, byReassignment);
+      ways.addAll(starts.staysStopped(broker) ? 1 : 0, byConfirmation(byReassignment));
       addAs(ways, byReassignment, WRITE_TOMBSTONES, Planner::isRepairedByTombstones);
       addAs(
           ways,
@@ -312,7 +335,7 @@ public final class Planner {
         target -> new ShortReplicas(target.assessment()).mayFinishPurge());
     addAs(ways, byReassignment, FileAction.SALVAGE, Planner::mayBeTheOnlyReplica);
     return new Plan.Step(
-        ways.get(0) == byReassignment
+        ways.get(0).type() == REBUILD_BY_REASSIGNMENT
             ? new AbsentBrokers(actions, starts).split(byReassignment)
             : ways.subList(0, 1),
         ways.subList(1, ways.size()));

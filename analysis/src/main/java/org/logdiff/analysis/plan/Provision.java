@@ -133,7 +133,7 @@ public enum Provision {
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
   PAUSE_FOR_DAMAGE(PAUSE_COMPACTION),
-  PAUSE_IF_COMPACTED(PAUSE_COMPACTION),
+
   END_EARLIER_PAUSE(RESUME_COMPACTION),
   ASK_ABOUT_OUTAGES(DECIDE),
   ASK_ABOUT_ELECTIONS(DECIDE),
@@ -204,19 +204,13 @@ public enum Provision {
       case OFFER_PURGE ->
           partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
       case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
-      case BEGINNING_IS_UNCONFIRMED ->
-          finding(
-              each ->
-                  each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
-                      && KindTable.lacksBeginning(each));
+      case BEGINNING_IS_UNCONFIRMED -> Target::hasUnconfirmedBeginning;
       case BEGINNING_HAD_EXPIRED -> partition(each -> new ShortReplicas(each).replicas().isEmpty());
       case ASK_ABOUT_RAISED_RETENTION ->
           finding(each -> each.detail().has(Detail.Fact.RETENTION_MAY_BE_RAISED));
       case EXPORT_ON_BROKERS -> partition(Assessment::isOfSlimCopy);
       case PAUSE_FOR_DAMAGE -> finding(each -> each.kind() == FindingKind.DAMAGED_BATCH);
-      case PAUSE_IF_COMPACTED ->
-          partition(each -> !each.isCompacted())
-              .and(finding(each -> KindMeaning.of(each).isWorsenedByCompaction()).negate());
+
       case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case RESTORE_JOB_BEFORE_TIMEOUT ->
           target ->

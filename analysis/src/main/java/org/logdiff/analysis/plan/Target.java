@@ -18,6 +18,7 @@ import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.bulk.LazyList;
@@ -99,6 +100,19 @@ public record Target(
         .mapToLong(ReplicaSummary::bytes)
         .max()
         .orElse(0);
+  }
+
+  /** Whether its fault may be only in the copy, or be no fault, until the operator has checked. */
+  public boolean awaitsConfirmation() {
+    return preconditions.contains(Precondition.FAULT_CONFIRMED) || hasUnconfirmedBeginning();
+  }
+
+  boolean hasUnconfirmedBeginning() {
+    return findings.stream()
+        .anyMatch(
+            each ->
+                each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+                    && KindTable.lacksBeginning(each));
   }
 
   /** The offsets of its findings and of its open transactions. */

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
@@ -45,7 +46,8 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
 
   /** Of a partition as it is reported; null if nothing of it has to be healed. */
   public static OverallRemedy of(PartitionReport partition) {
-    return ReleasedRecords.overallRemedy(Planner.resultOf(PartitionFacts.of(partition)));
+    return ReleasedRecords.overallRemedy(
+        Planner.resultOf(PartitionFacts.of(partition)), UnaryOperator.identity());
   }
 
   /**

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,7 +67,11 @@ class OverallRemedyTest {
             .findFirst()
             .orElseThrow()
             .steps();
-    return steps.get(steps.size() - 1).command();
+    return steps.stream()
+        .map(OverallRemedy.Step::command)
+        .filter(Objects::nonNull)
+        .reduce((first, last) -> last)
+        .orElseThrow();
   }
 
   /** Nobody is rebuilt from one that is at fault by another reading, and no such key is deleted. */

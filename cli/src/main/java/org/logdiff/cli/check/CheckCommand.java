@@ -159,7 +159,9 @@ public final class CheckCommand extends ConsoleCommand {
             console,
             json ->
                 JsonDocument.write(
-                    CheckJson.of(shown, tool(redaction)), console.brokerNames(), json),
+                    CheckJson.of(shown, tool(redaction), console.printable().inputs()),
+                    console.brokerNames(),
+                    json),
             FormOptions.endingWithVerdict(
                 console,
                 text ->

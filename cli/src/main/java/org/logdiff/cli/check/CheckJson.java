@@ -7,6 +7,7 @@ import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.NotExaminedJson;
@@ -31,7 +32,7 @@ public record CheckJson(
   /** No check is about a key. */
   private static final KeyDisclosure NO_KEYS = KeyDisclosure.of(false);
 
-  public static CheckJson of(Result<CheckReport> result, ToolJson tool) {
+  public static CheckJson of(Result<CheckReport> result, ToolJson tool, GivenInputs inputs) {
     CheckReport report = result.report();
     return new CheckJson(
         SCHEMA,
@@ -39,7 +40,7 @@ public record CheckJson(
         report.level().name().toLowerCase(Locale.ROOT),
         report.logDirs().stream().map(LogDirJson::of).toList(),
         report.partitions().stream().map(CheckedPartitionJson::of).toList(),
-        PlanJson.of(result.plan()),
+        PlanJson.of(result.plan(), NO_KEYS, inputs),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

@@ -542,7 +542,10 @@ public final class CompareCommand extends ConsoleCommand {
                                 keys,
                                 start.toEpochMilli()))
                         .render(chosen, page),
-                script -> new RemedyScript(tool(redaction), run, stateFile).render(shown, script),
+                script ->
+                    new RemedyScript(tool(redaction), run, stateFile)
+                        .with(console.printable().inputs())
+                        .render(shown, script),
                 script ->
                     new PlanScript(
                             tool(redaction),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 
@@ -23,9 +24,17 @@ public final class GivenInputs {
 
   static final String OTHERS = "OTHER_DIR...";
 
+  private static final String AWAY = "--away";
+
   /** What the operator has stated. Without it, the next run could come to another answer. */
   public static final List<String> STATEMENTS =
-      List.of("--away", "--no-unclean-election", "--cannot-answer");
+      List.of(AWAY, "--no-unclean-election", "--cannot-answer");
+
+  /** It is about the copies that the run has read, and may be false for any others. */
+  public static final String OF_COPIES = "--brokers-were";
+
+  /** Its file is an input like the directories, so the JSON and the scripts do not name it. */
+  public static final String KNOWN = "--known";
 
   private final List<String> directories;
   private final List<Option> options;
@@ -93,7 +102,7 @@ public final class GivenInputs {
     Command command = stating(general);
     List<String> parts = new ArrayList<>(command.parts());
     int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
-    boolean hasCluster = options.stream().anyMatch(option -> option.name().equals(CLUSTER));
+    boolean hasCluster = hasCluster();
     String name = nameOf(command);
     if (place < 0 || (directories.isEmpty() && !hasCluster)) {
       return new Pasted(command, Optional.empty());
@@ -115,7 +124,9 @@ public final class GivenInputs {
       note = Optional.of("For " + OTHERS + " give the log dirs of the other brokers.");
     }
     options.stream()
-        .filter(option -> !STATEMENTS.contains(option.name()) && takes.test(name, option.name()))
+        .filter(option -> !STATEMENTS.contains(option.name()) && !option.name().equals(OF_COPIES))
+        .filter(option -> !option.name().equals(KNOWN) || !has(command, KNOWN))
+        .filter(option -> takes.test(name, option.name()))
         .map(Option::text)
         .forEach(inputs::add);
     parts.addAll(place, inputs);
@@ -123,31 +134,62 @@ public final class GivenInputs {
   }
 
   /**
-   * A command of logdiff that reads the evidence or the cluster, with the operator's statements.
-   * One that asks for a statement, or has one, stays as it is.
+   * A command of logdiff that reads the evidence, the cluster or a broker's own files, with those
+   * of the operator's statements that hold there. One that asks for a statement gets no earlier
+   * answer.
    */
   public Command stating(Command command) {
     List<String> parts = new ArrayList<>(command.parts());
     int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
-    boolean fetches =
-        parts.get(0).startsWith("logdiff")
-            && parts.stream().anyMatch(part -> part.startsWith(CLUSTER + " \"$"));
-    boolean states =
-        parts.stream()
-            .anyMatch(
-                part -> part.equals("ANSWER") || STATEMENTS.stream().anyMatch(part::startsWith));
+    boolean fetches = parts.get(0).startsWith("logdiff") && has(command, CLUSTER + " \"$");
+    if (place < 0 && !fetches && !parts.get(0).equals("logdiff start")) {
+      return command;
+    }
+    List<String> repeated = new ArrayList<>();
+    if (!parts.contains("ANSWER") && STATEMENTS.stream().noneMatch(name -> has(command, name))) {
+      repeated.addAll(STATEMENTS);
+    }
+    if (place < 0 && !(fetches && hasCluster()) && namesAwayBroker()) {
+      repeated.remove(AWAY);
+    }
+    if (place >= 0
+        && !command.readsOtherCopies()
+        && !(parts.contains(Command.ALL_BROKERS) && brokers.getAsInt() < 2)) {
+      repeated.add(OF_COPIES);
+    }
     List<String> stated =
         options.stream()
-            .filter(option -> STATEMENTS.contains(option.name()))
-            .filter(option -> !states && (place >= 0 || fetches))
+            .filter(option -> repeated.contains(option.name()))
             .filter(option -> takes.test(nameOf(command), option.name()))
             .map(Option::text)
             .toList();
-    if (place < 0 || stated.isEmpty()) {
+    if (stated.isEmpty() || (place < 0 && fetches)) {
       return command.and(stated);
     }
-    parts.addAll(place + 1, stated);
-    return new Command(parts);
+    parts.addAll(Math.max(place, 1) + 1, stated);
+    return command.withParts(parts);
+  }
+
+  /** Unlike a node id, the name of a directory means nothing to a run on other files. */
+  private boolean namesAwayBroker() {
+    return options.stream()
+        .filter(option -> option.name().equals(AWAY))
+        .flatMap(option -> Stream.of(option.value().split(",", -1)))
+        .anyMatch(broker -> !broker.strip().matches("none|\\d+(=.*)?"));
+  }
+
+  private boolean hasCluster() {
+    return options.stream().anyMatch(option -> option.name().equals(CLUSTER));
+  }
+
+  /** The statements that a comparison of the running cluster repeats, quoted for a shell. */
+  public String statementsForCluster() {
+    List<String> parts = stating(Command.of("logdiff", CLUSTER + " \"$BOOTSTRAP_SERVER\"")).parts();
+    return String.join(" ", parts.subList(2, parts.size()));
+  }
+
+  private static boolean has(Command command, String option) {
+    return command.parts().stream().anyMatch(part -> part.startsWith(option));
   }
 
   private static String nameOf(Command command) {

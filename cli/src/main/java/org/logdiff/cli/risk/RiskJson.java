@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.OverallRemedy.Step;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -49,7 +50,14 @@ public record RiskJson(
         report.atMs(),
         answer(report.answer()),
         report.partitions().stream()
-            .map(partition -> PartitionRiskJson.of(partition, report.atMs(), keys))
+            .map(
+                partition ->
+                    PartitionRiskJson.of(
+                        partition,
+                        ReleasedRecords.steps(
+                            result.partition(partition.partition()).plan(), inputs::stating),
+                        report.atMs(),
+                        keys))
             .toList(),
         PlanJson.of(result.plan(), keys, inputs),
         report.failures(),
@@ -90,7 +98,8 @@ public record RiskJson(
       List<UnreadJson> unreadTombstones,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RetentionJson> retention,
       List<NotExaminedJson> notExamined) {
-    static PartitionRiskJson of(PartitionRisk risk, long atMs, KeyDisclosure keys) {
+    static PartitionRiskJson of(
+        PartitionRisk risk, List<Step> remedy, long atMs, KeyDisclosure keys) {
       return new PartitionRiskJson(
           risk.partition(),
           risk.topicId(),
@@ -106,8 +115,8 @@ public record RiskJson(
           risk.keptNotListed(),
           risk.held(),
           FindingJson.ofAll(risk.findings(), keys),
-          risk.remedy().stream().map(PartitionRiskJson::sentence).toList(),
-          risk.remedy().stream().map(Step::command).filter(Objects::nonNull).toList(),
+          remedy.stream().map(PartitionRiskJson::sentence).toList(),
+          remedy.stream().map(Step::command).filter(Objects::nonNull).toList(),
           risk.errorsElsewhere(),
           FindingJson.ofAll(risk.errors(), keys),
           risk.absent().stream()

@@ -64,7 +64,7 @@ record BeginningWords(Subject subject) {
                     .andPartitions(subject.directories())
                     .and("--plan"))
             .say(
-                "Otherwise compare the names of the segment files with the broker's own, because a broker notices removed files only at its next start. Copy again what differs, and add the broker's properties file with --config. If the finding is then gone, leave out its other steps.")
+                "Otherwise compare the names of the segment files with the broker's own, because a broker notices removed files only at its next start. Copy again what differs, and add the broker's properties file with --config. If the finding is then gone, skip its other steps.")
             .build();
   }
 

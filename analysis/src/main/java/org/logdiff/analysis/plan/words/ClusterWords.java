@@ -188,12 +188,14 @@ record ClusterWords(Subject subject) {
             accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
         .ifFails(
             subject.has(Provision.FINISH_BY_NEXT_PLAN),
-            "If the comparison still reports the lost marker, as it can while compaction is paused, add --plan and follow that plan, which checks the new marker and resumes compaction.")
+            "If the comparison still reports the lost marker, as it can while compaction is paused, repeat it with --plan and follow that plan, which checks the new marker and resumes compaction.")
         .build();
   }
 
   private Command compare() {
-    return (subject.has(FETCH_FROM_CLUSTER) ? fromCluster("logdiff") : Command.comparison())
+    return (subject.has(FETCH_FROM_CLUSTER)
+            ? fromCluster("logdiff")
+            : Command.comparison().onOtherCopies())
         .andPartitions(subject.directories());
   }
 

@@ -10,8 +10,10 @@ import java.util.List;
  * @param listings the stretches of parts that name many partitions
  * @param changesFiles whether it moves, removes or edits one of Kafka's files, for which the broker
  *     must be stopped
+ * @param readsOtherCopies whether its directories are not just those that the run has read
  */
-public record Command(List<String> parts, List<Listing> listings, boolean changesFiles) {
+public record Command(
+    List<String> parts, List<Listing> listings, boolean changesFiles, boolean readsOtherCopies) {
   /** A part that stands for the log dirs of the run that prints the command. */
   public static final String DIRS = "DIR...";
 
@@ -26,7 +28,7 @@ public record Command(List<String> parts, List<Listing> listings, boolean change
   }
 
   public Command(List<String> parts) {
-    this(parts, List.of(), false);
+    this(parts, List.of(), false, false);
   }
 
   /**
@@ -48,7 +50,29 @@ public record Command(List<String> parts, List<Listing> listings, boolean change
   }
 
   Command changing(boolean changes) {
-    return new Command(parts, listings, changes);
+    return new Command(parts, listings, changes, readsOtherCopies);
+  }
+
+  Command onOtherCopies() {
+    return new Command(parts, listings, changesFiles, true);
+  }
+
+  /** The same command with other parts, which have no listings. */
+  public Command withParts(List<String> others) {
+    return new Command(others, List.of(), changesFiles, readsOtherCopies);
+  }
+
+  /** The shell refuses the command unless the operator has set a variable. */
+  Command onlyWith(String variable) {
+    List<String> all = new ArrayList<>(parts);
+    all.add(0, ": \"${" + variable + ":?}\" &&");
+    List<Listing> moved =
+        listings.stream()
+            .map(
+                each ->
+                    new Listing(each.from() + 1, each.until() + 1, each.lists(), each.instead()))
+            .toList();
+    return new Command(all, moved, changesFiles, readsOtherCopies);
   }
 
   /** The comparison of all brokers. */
@@ -63,14 +87,14 @@ public record Command(List<String> parts, List<Listing> listings, boolean change
   public Command and(List<String> further) {
     List<String> all = new ArrayList<>(parts);
     all.addAll(further);
-    return new Command(all, listings, changesFiles);
+    return new Command(all, listings, changesFiles, readsOtherCopies);
   }
 
   /** With further parts that name partitions; see {@link Listing}. */
   Command andListing(List<String> further, List<List<String>> lists, List<String> instead) {
     List<Listing> all = new ArrayList<>(listings);
     all.add(new Listing(parts.size(), parts.size() + further.size(), lists, instead));
-    return new Command(and(further).parts, all, changesFiles);
+    return new Command(and(further).parts, all, changesFiles, readsOtherCopies);
   }
 
   /** With the options that make a command of logdiff take just some partitions. */

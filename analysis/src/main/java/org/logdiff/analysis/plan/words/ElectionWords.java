@@ -22,7 +22,7 @@ record ElectionWords(Subject subject) {
                 !election.perhapsRunning().isEmpty(),
                 "The files do not show whether Kafka still runs on "
                     + Subject.together(election.perhapsRunning())
-                    + ". If Kafka runs there, leave out this step, because a broker that starts now can truncate its records. Run logdiff compare on new copies instead.")
+                    + ". If Kafka runs there, skip this step, because a broker that starts now can truncate its records. Run logdiff compare on new copies instead.")
             .sayIf(
                 !election.unseen().isEmpty(),
                 (election.areUnseenLogsMissing() ? "A missing log" : "A replica that was not given")

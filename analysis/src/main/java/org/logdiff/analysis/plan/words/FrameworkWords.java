@@ -66,7 +66,7 @@ record FrameworkWords(Subject subject) {
     }
     return advice
         .say(
-            "After the answer no, leave these partitions out of the rebuild. "
+            "After the answer no, stop here, and get a plan without these topics by comparing again with --exclude-topic. "
                 + fromInput(question.application().framework()))
         .risk(
             "If the copied replicas have lost values, the application lacks those when it next loads its state.");

@@ -35,10 +35,10 @@ record KeyRepairWords(Subject subject) {
     return new AdviceBuilder(
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
-        .say(
-            "Save the keys that differ, from whole copies. If yours are older than the backup, give its directories instead"
-                + (saving.text().contains("--also-decided") ? "." : ", and add --also-decided."),
-            saving)
+        .say("Save the keys that differ, from whole copies.", saving)
+        .ifFails(
+            "If the file is incomplete, or its values are outdated, repeat the save on the backup"
+                + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
         .say(
             "Check that it has saved "
                 + (keys == 1 ? "the key" : "all " + keys + " keys")
@@ -62,7 +62,7 @@ record KeyRepairWords(Subject subject) {
         .say(
             "They must look in the system that the data comes from. The topic, or a store that was filled from it, only shows what the leader has.")
         .say(
-            "This checks their answer, and shows for each partition which replicas already have all keys as decided. For a list of keys, give TOPIC=FILE in place of decisions.csv.",
+            "This checks their answer, and shows for each partition which replicas already have all keys as decided. For a list of keys, first set DECISIONS to TOPIC=FILE.",
             keysCommand(false, true))
         .ifFails(
             "If the answer contradicts the replicas that the next steps copy, go on with the script of --plan-script. It rebuilds from any replica that is right, and writes keys only if none is.")
@@ -73,7 +73,8 @@ record KeyRepairWords(Subject subject) {
 
   /** The script's command for the saved keys of these partitions, and of no other. */
   Command keysCommand(boolean writes, boolean hasDecisions) {
-    return keysCommand(writes, hasDecisions ? List.of("--decisions decisions.csv") : List.of());
+    return keysCommand(
+        writes, hasDecisions ? List.of("--decisions \"${DECISIONS:-decisions.csv}\"") : List.of());
   }
 
   private Command keysCommand(boolean writes, List<String> options) {
@@ -154,7 +155,7 @@ record KeyRepairWords(Subject subject) {
                 + subject.partitions()
                 + " removes entries of these groups or transactional ids. The saved file has each entry. If none of them is in use, or will be used again, go on with the plan.")
         .say(
-            "Otherwise leave the partition of that entry out of the rebuild. Have the group commit its offsets again, or set the offsets with kafka-consumer-groups.sh --reset-offsets. Restart the producer of a transactional id. Then compare again. Never produce records to Kafka's internal topics.")
+            "Otherwise rebuild nothing yet. Have the group commit its offsets again, or set the offsets with kafka-consumer-groups.sh --reset-offsets. Restart the producer of a transactional id. Then compare again. Never produce records to Kafka's internal topics.")
         .risk("A group that loses its committed offsets starts where auto.offset.reset says.");
   }
 

@@ -22,7 +22,7 @@ record NodeWords(Subject subject) {
                 + subject.broker()
                 + (settings().isEmpty() ? "" : ": set " + Words.and(settings())))
         .say(
-            "If the file that you gave is not the one that this node starts with, give that one to --config instead. Otherwise check that the right volumes are mounted, and then change the file, not the directories.")
+            "If the file that you gave is not the one that this node starts with, repeat this run with that one after --config. Otherwise check that the right volumes are mounted, and then change the file, not the directories.")
         .say(
             settings().isEmpty()
                 ? "Compare the file with the one that the node last ran with."

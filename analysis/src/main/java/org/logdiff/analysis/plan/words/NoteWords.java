@@ -220,7 +220,7 @@ record NoteWords(Subject subject) {
                   "Until then, do not rebuild or reassign "
                       + subject.one("that replica.", "those replicas."))
               .say(
-                  "Read them from its log dir, or from the copy, before retention deletes them. For only the records that another replica lacks, add --not-on and a copy of that replica.",
+                  "Read them from its log dir, or from the copy, before retention deletes them.",
                   subject.targets().stream().map(NoteWords::exportOfReplica).toList())
               .say(
                   "Consumers also get these records while "

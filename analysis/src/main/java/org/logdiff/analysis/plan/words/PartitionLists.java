@@ -74,7 +74,7 @@ public final class PartitionLists {
       }
     }
     parts.addAll(command.parts().subList(next, command.parts().size()));
-    return new Command(parts);
+    return command.withParts(parts);
   }
 
   private String call(List<String> list) {

@@ -35,12 +35,7 @@ record PauseWords(Subject subject) {
         .sayIf(
             subject.action().isPrecaution(),
             "After a wrong marker, the cleaner would remove committed records. If no broker runs yet, pause compaction before you write the marker.")
-        .say(
-            "Note down the present settings."
-                + (subject.has(Provision.PAUSE_IF_COMPACTED)
-                    ? " Leave out a topic that is not compacted, or that is paused already, here and when you resume compaction."
-                    : ""),
-            TOOLS.describeConfig(subject.topicNames()))
+        .say("Note down the present settings.", TOOLS.describeConfig(subject.topicNames()))
         .say("Pause compaction.", byLags(partitions(), TOOLS::pauseCompaction))
         .risk("The logs grow while compaction is paused.");
   }
@@ -70,8 +65,9 @@ record PauseWords(Subject subject) {
                     : "")
                 + subject.checks(
                     ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
-                + " Then resume compaction, with the noted values if those differ.",
+                + " Then resume compaction, if this gives the lags that you noted.",
             byLags(partitions(), TOOLS::resumeCompaction))
+        .ifFails("If you noted other lags, set those with kafka-configs.sh --alter.")
         .sayIf(
             subject.has(END_EARLIER_PAUSE),
             stillPaused()

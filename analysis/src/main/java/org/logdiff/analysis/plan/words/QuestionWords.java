@@ -102,7 +102,7 @@ public final class QuestionWords {
                 + (subject.has(LEAVE_COMPACTION_PAUSED) ? "leave compaction paused and " : "")
                 + "rebuild none of these replicas: the better data may be lost with one.")
         .say(
-            "If you cannot find out, add --cannot-answer instead. That plan has the producers' teams choose what to keep.")
+            "If you cannot find out, repeat this run with --cannot-answer. That plan has the producers' teams choose what to keep.")
         .risk("An answer that is not true can make a wrong replica look correct.");
   }
 
@@ -110,7 +110,7 @@ public final class QuestionWords {
     if (subject.has(Provision.OFFER_BROKER_LOGS)) {
       return "The brokers' server.log and state-change.log can tell, if they reach back to "
           + logsStart()
-          + ": add --broker-logs PATH. ";
+          + ": repeat this run with --broker-logs PATH. ";
     }
     return inquiry.areLogsComplete()
         ? ""

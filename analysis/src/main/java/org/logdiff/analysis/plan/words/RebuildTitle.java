@@ -1,17 +1,14 @@
 package org.logdiff.analysis.plan.words;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.Words;
 
 /**
  * The title of a rebuild. It is all that the first screen shows, so it has the step's condition.
  */
 record RebuildTitle(Subject subject) {
-  private static final int MOST_NAMED = 20;
 
   String on(String brokers) {
     int some = someUnproven();
@@ -25,41 +22,15 @@ record RebuildTitle(Subject subject) {
   String inShort(String brokers) {
     long count = subject.targets().stream().map(Target::partition).distinct().count();
     return of(
-        someUnproven() == 0 && someUnconfirmed().isEmpty()
+        someUnproven() == 0 && !areSomeUnconfirmed()
             ? subject.partitions()
             : "up to " + count + (count == 1 ? " partition" : " partitions"),
         brokers);
   }
 
-  /** For the instructions; empty unless an answer or a check may spare some of the replicas. */
-  String condition() {
-    List<String> sentences = new ArrayList<>();
-    if (someUnproven() > 0) {
-      sentences.add(
-          "Rebuild "
-              + subject.partitions(Provision.RESTS_ON_OWNERS_ANSWER)
-              + " only if the answer proves "
-              + subject.broker()
-              + " wrong there.");
-    }
-    if (!someUnconfirmed().isEmpty()) {
-      sentences.add(
-          "Rebuild "
-              + Words.some(someUnconfirmed(), MOST_NAMED)
-              + " only where the fault is confirmed on the broker.");
-    }
-    return String.join(" ", sentences);
-  }
-
-  /** The partitions whose fault may be only in the copy; empty if that holds for all. */
-  private List<String> someUnconfirmed() {
-    List<Target> doubted =
-        subject.targets().stream()
-            .filter(each -> each.preconditions().contains(Precondition.FAULT_CONFIRMED))
-            .toList();
-    return doubted.size() == subject.targets().size()
-        ? List.of()
-        : doubted.stream().map(Target::partition).distinct().toList();
+  /** Whether the faults of some partitions await a check, and those of others do not. */
+  private boolean areSomeUnconfirmed() {
+    return subject.targets().stream().map(Target::awaitsConfirmation).distinct().count() > 1;
   }
 
   private String of(String partitions, String brokers) {
@@ -72,7 +43,7 @@ record RebuildTitle(Subject subject) {
     if (unproven > 0 || anyRequires(all, Precondition.KEYS_DECIDED)) {
       return "After the answer, " + rebuild;
     }
-    if (anyRequires(all, Precondition.FAULT_CONFIRMED) && someUnconfirmed().isEmpty()) {
+    if (anyRequires(all, Precondition.FAULT_CONFIRMED) && !areSomeUnconfirmed()) {
       return "If the fault is confirmed, " + rebuild;
     }
     // Where only this replica was examined, it may be the best one.

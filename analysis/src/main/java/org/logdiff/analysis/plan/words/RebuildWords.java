@@ -52,6 +52,7 @@ import org.logdiff.format.TopicPartition;
 record RebuildWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String BATCH = "batch-";
+
   private static final String OTHER_FAULT_OF_START =
       "If logdiff start reports a fault that this plan does not repair, follow its plan first.";
 
@@ -197,7 +198,8 @@ record RebuildWords(Subject subject) {
                 NEW_LEADER_IN_ISR,
                 ALL_REPLICAS_IN_ISR),
             describe())
-        .ifFails("If the replicas are others, correct the lists in all steps.")
+        .ifFails(
+            "If the replicas are others, compare new copies, with the tool's output after --config.")
         .say(
             "Elect the new leader before any other replica catches up and copies the faults. This copies no data. Keep the earlier assignment that the tool prints."
                 + byHand("it first"),
@@ -210,7 +212,7 @@ record RebuildWords(Subject subject) {
             subject.has(Provision.LIST_MAY_HAVE_STOPPED_BROKER),
             "The tool answers \"Unknown broker id\" if a list has a stopped broker, as that of "
                 + subject.partitions(Provision.LIST_MAY_HAVE_STOPPED_BROKER)
-                + " may. Leave such a partition out. If a wrong replica leads it, a clean restart of that broker hands the leadership to another member of the ISR."
+                + " may. If a wrong replica leads such a partition, a clean restart of that broker hands the leadership to another member of the ISR."
                 + (apart.isEmpty()
                     ? ""
                     : " These commands are for those partitions, once their brokers run."),
@@ -266,6 +268,12 @@ record RebuildWords(Subject subject) {
   Advice restorePreferredLeaders() {
     String file = "original.json";
     String unknown = subject.partitions(CORRECT_REPLICA_ORDER);
+    List<Target> unseen = subject.targets(Provision.PREFERRED_LEADER_IS_UNSEEN);
+    List<Target> seen = subject.targets().stream().filter(each -> !unseen.contains(each)).toList();
+    String ifCompared =
+        "The preferred leader of "
+            + subject.partitions(Provision.PREFERRED_LEADER_IS_UNSEEN)
+            + " was not compared, and may be wrong too. Run these commands only if the new comparison has included that broker.";
     return new AdviceBuilder("Restore the preferred " + subject.one("leader", "leaders"))
         .say(subject.checks(COMPARISON_CLEAN))
         .say(
@@ -276,13 +284,16 @@ record RebuildWords(Subject subject) {
                     : " The first reassignment has printed that of "
                         + unknown
                         + "; fill the empty list with it.")
-                + (subject.has(Provision.PREFERRED_LEADER_IS_UNSEEN)
-                    ? " The preferred leader of "
-                        + subject.partitions(Provision.PREFERRED_LEADER_IS_UNSEEN)
-                        + " was not compared, and may be wrong too. Leave such a partition out unless the new comparison has included that broker."
-                    : ""),
-            reassign(file, target -> target.leaders().assigned(), TOOLS.electPreferred(file)))
+                + (seen.isEmpty() ? " " + ifCompared : ""),
+            restore(seen.isEmpty() ? unseen : seen, file))
+        .sayIf(!seen.isEmpty() && !unseen.isEmpty(), ifCompared, restore(unseen, "other-" + file))
         .build();
+  }
+
+  private static Command[] restore(List<Target> targets, String file) {
+    return reassign(
+            targets, file, target -> target.leaders().assigned(), TOOLS.electPreferred(file))
+        .toArray(Command[]::new);
   }
 
   Advice byReassignment() {
@@ -307,6 +318,10 @@ record RebuildWords(Subject subject) {
               TOOLS.writeBatch(with, BATCH + with));
       takeOut = List.of(TOOLS.reassign(BATCH + without));
       addAgain = List.of(TOOLS.reassign(BATCH + with));
+    }
+    if (!unconfirmed().isEmpty()) {
+      takeOut = new ArrayList<>(takeOut);
+      takeOut.add(takeOut.remove(takeOut.size() - 1).onlyWith(confirmation()));
     }
     List<Target> led =
         subject.targets().stream()
@@ -361,8 +376,15 @@ record RebuildWords(Subject subject) {
 
   /** The checks of the earlier steps' results, for both ways to rebuild. */
   private AdviceBuilder beforeRebuild(AdviceBuilder advice) {
+    List<Target> unconfirmed = unconfirmed();
     return advice
-        .say(new RebuildTitle(subject).condition())
+        .sayIf(
+            !unconfirmed.isEmpty(),
+            "Set %s=yes only if the earlier check has confirmed the fault of %s."
+                .formatted(confirmation(), subject.partitions(Target::awaitsConfirmation)))
+        .ifFails(
+            unconfirmed.size() > 1,
+            "If only some faults are confirmed, compare just the faulty partitions with -p, and follow that plan.")
         .say(new KeyRepairWords(subject).expiry())
         .say(
             subject.checks(
@@ -370,6 +392,20 @@ record RebuildWords(Subject subject) {
                 Precondition.SOURCE_HAS_DECIDED_KEYS,
                 ASKED_KEYS_DELETED))
         .say(subject.checks(DISPUTED_VALUES_SAVED, COPIES_SAVED, SOURCE_COMPARED));
+  }
+
+  private List<Target> unconfirmed() {
+    return subject.targets().stream().filter(Target::awaitsConfirmation).toList();
+  }
+
+  private static List<String> names(List<Target> targets) {
+    return targets.stream().map(Target::partition).toList();
+  }
+
+  /** The variable without which no command drops a replica that may be sound. */
+  private String confirmation() {
+    Integer node = subject.action().broker().nodeId();
+    return "CONFIRMED_ON_" + (node == null ? "BROKER" : node);
   }
 
   /** The title of a rebuild by reassignment, and what to do first about brokers that are away. */
@@ -413,7 +449,7 @@ record RebuildWords(Subject subject) {
               reason
                   + "So first bring "
                   + Subject.together(started)
-                  + " back into the ISR, while a correct replica leads. Check a stopped broker with logdiff start, and start it if that is safe. If a broker is gone for good, put another broker's id in its place in the lists below.")
+                  + " back into the ISR, while a correct replica leads. Check a stopped broker with logdiff start, and start it if that is safe. If a broker is gone for good, reassign its replicas to another broker, and compare again.")
           .asking(START_WHEN_SAFE);
     }
     return advice.sayIf(
@@ -443,6 +479,13 @@ record RebuildWords(Subject subject) {
                     + broker
                     + " is stopped. "
                     + subject.caution("Rebuild"));
+    List<String> unconfirmed = names(unconfirmed());
+    List<String> proven =
+        subject.directories().stream().filter(each -> !unconfirmed.contains(each)).toList();
+    Command[] onceConfirmed =
+        BrokerFiles.moveAway(unconfirmed).stream()
+            .map(each -> each.onlyWith(confirmation()))
+            .toArray(Command[]::new);
     return beforeRebuild(advice)
         .say(subject.checks(SAME_TOPIC_ID, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
@@ -457,7 +500,7 @@ record RebuildWords(Subject subject) {
         .say(
             "On its host, simulate its start. Expect an error such as NOT SAFE for "
                 + subject.partitions()
-                + ", which this step repairs, and go on if it finds nothing else. To compare uncompacted partitions too, give the other brokers' copies after --beside instead.",
+                + ", which this step repairs, and go on if it finds nothing else.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .ifFails(OTHER_FAULT_OF_START)
@@ -466,7 +509,13 @@ record RebuildWords(Subject subject) {
                 + subject.one(
                     "the directory away, and keep it.",
                     "the directories away from each log dir, and keep them."),
-            BrokerFiles.moveAway(subject.directories()))
+            proven.isEmpty() ? List.of(onceConfirmed) : BrokerFiles.moveAway(proven))
+        .sayIf(
+            !proven.isEmpty() && !unconfirmed.isEmpty(),
+            "Only if you have set "
+                + confirmation()
+                + ", also move the partitions that it confirms.",
+            onceConfirmed)
         .say(
             subject.checks(NOT_IN_ISR_OR_ELR)
                 + " Otherwise its empty log could truncate the others.",

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -36,7 +37,7 @@ public final class ReleasedRecords {
 
   /** The step itself names all groups. That would repeat them for each finding. */
   private static final String COMMIT_AGAIN =
-      "Stop the group's consumers, and set its offsets again with kafka-consumer-groups.sh --reset-offsets. Leave out each partition for which --describe shows a current offset. The plan has the commands.";
+      "Stop the group's consumers, and set its offsets again with kafka-consumer-groups.sh --reset-offsets. Reset no partition for which --describe shows a current offset. The plan has the commands.";
 
   private ReleasedRecords() {}
 
@@ -70,7 +71,8 @@ public final class ReleasedRecords {
         findings(partition).forEach(each -> ofFindings.put(each.fingerprint(), each.remedy()));
       }
     }
-    return new Remedies(ofFindings, name -> steps(byName.get(name).plan()));
+    return new Remedies(
+        ofFindings, name -> steps(byName.get(name).plan(), UnaryOperator.identity()));
   }
 
   /** The report that a result was made from, with the result's {@link #findings}. */
@@ -97,7 +99,7 @@ public final class ReleasedRecords {
         risk.keptNotListed(),
         risk.held(),
         withRemedies(risk.findings(), released.findings()),
-        steps(partition.plan()),
+        steps(partition.plan(), UnaryOperator.identity()),
         risk.errorsElsewhere(),
         risk.notExamined(),
         withRemedies(risk.errors(), released.findings()),
@@ -139,8 +141,13 @@ public final class ReleasedRecords {
             String.join("; ", urgent(partition.plan()))));
   }
 
-  /** Null if no finding raises the question which replica is correct. */
-  public static OverallRemedy overallRemedy(PartitionResult partition) {
+  /**
+   * Null if no finding raises the question which replica is correct.
+   *
+   * @param stating adds the statements of the run to a command
+   */
+  public static OverallRemedy overallRemedy(
+      PartitionResult partition, UnaryOperator<Command> stating) {
     Assessment assessment = partition.assessment();
     if (assessment.findings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)) {
       return null;
@@ -149,7 +156,7 @@ public final class ReleasedRecords {
     return new OverallRemedy(
         assessment.correctNames(),
         (new ReplicaWords(assessment).inWords() + " " + premises).strip(),
-        actions(partition.plan()));
+        actions(partition.plan(), stating));
   }
 
   private static void add(Map<Finding, List<String>> remedies, Action action, boolean isInstead) {
@@ -181,7 +188,7 @@ public final class ReleasedRecords {
     }
     if (!(action.type() instanceof ClusterAction)) {
       return PlanWords.of(action).instructions().stream()
-          .map(each -> (each.text() + " " + commands(each, "; ")).strip())
+          .map(each -> (each.text() + " " + commands(each, UnaryOperator.identity(), "; ")).strip())
           .collect(Collectors.joining(" "));
     }
     Subject subject = new Subject(action);
@@ -198,37 +205,40 @@ public final class ReleasedRecords {
     return checks.isEmpty() ? "" : "Check " + Words.and(checks) + ".";
   }
 
-  private static String commands(Advice.Instruction instruction, String separator) {
+  private static String commands(
+      Advice.Instruction instruction, UnaryOperator<Command> stating, String separator) {
     return instruction.commands().stream()
+        .map(stating)
         .map(Command::text)
         .collect(Collectors.joining(separator));
   }
 
   /** Alternatives follow what they stand for, with titles that begin with "Or". */
-  private static List<OverallRemedy.Action> actions(Plan plan) {
+  private static List<OverallRemedy.Action> actions(Plan plan, UnaryOperator<Command> stating) {
     List<OverallRemedy.Action> actions = new ArrayList<>();
     for (Plan.Step step : plan.steps()) {
-      step.inOrder().forEach(action -> actions.add(action(action, false)));
-      step.alternatives().forEach(action -> actions.add(action(action, true)));
+      step.inOrder().forEach(action -> actions.add(action(action, false, stating)));
+      step.alternatives().forEach(action -> actions.add(action(action, true, stating)));
     }
     return actions;
   }
 
-  private static OverallRemedy.Action action(Action action, boolean isInstead) {
+  private static OverallRemedy.Action action(
+      Action action, boolean isInstead, UnaryOperator<Command> stating) {
     Advice advice = PlanWords.of(action);
     return new OverallRemedy.Action(
         title(action, isInstead),
-        advice.instructions().stream().map(ReleasedRecords::step).toList(),
+        advice.instructions().stream().map(each -> step(each, stating)).toList(),
         advice.risk() == null ? "None." : advice.risk());
   }
 
   /** Each action's title, and then its instructions. */
-  private static List<OverallRemedy.Step> steps(Plan plan) {
+  public static List<OverallRemedy.Step> steps(Plan plan, UnaryOperator<Command> stating) {
     List<OverallRemedy.Step> steps = new ArrayList<>();
     for (Action action : plan.actions()) {
       Advice advice = PlanWords.of(action);
       for (int i = 0; i < advice.instructions().size(); i++) {
-        OverallRemedy.Step step = step(advice.instructions().get(i));
+        OverallRemedy.Step step = step(advice.instructions().get(i), stating);
         steps.add(
             i > 0
                 ? step
@@ -238,10 +248,11 @@ public final class ReleasedRecords {
     return steps;
   }
 
-  private static OverallRemedy.Step step(Advice.Instruction instruction) {
+  private static OverallRemedy.Step step(
+      Advice.Instruction instruction, UnaryOperator<Command> stating) {
     return new OverallRemedy.Step(
         instruction.text(),
-        instruction.commands().isEmpty() ? null : commands(instruction, " && "));
+        instruction.commands().isEmpty() ? null : commands(instruction, stating, " && "));
   }
 
   /** What is to be done at once, as clauses. */

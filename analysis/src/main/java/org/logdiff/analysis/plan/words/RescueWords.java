@@ -38,7 +38,7 @@ public final class RescueWords {
   public static String undecided(long firstOffset, int count, boolean isNewTopic) {
     return ("nothing was written, since a guess could expose aborted records or hide committed"
             + " ones. Add the other brokers with --beside, for their replicas and"
-            + " __transaction_state; or, if you know the outcome, add --outcome %d=commit%s"
+            + " __transaction_state; or, if you know the outcome, repeat this with --outcome %d=commit%s"
             + " %1$d=abort%s%s")
         .formatted(
             firstOffset,

@@ -40,7 +40,7 @@ public record SaveWords(Subject subject) {
    * removed.
    */
   private static final String NO_OTHER_WRITERS =
-      " Pause the producers of these keys, and leave out keys that were deleted since.";
+      " Pause the producers of these keys, and remove the lines of keys that were deleted since.";
 
   static String putBackFromCopy(boolean mayBeInternal) {
     return "To get records back from a copy, use logdiff export, and then the program of logdiff explain --produce-program."
@@ -149,20 +149,19 @@ public record SaveWords(Subject subject) {
     if (subject.has(Provision.EXPORT_FROM_CLUSTER)) {
       advice
           .say(purpose, export(ClusterWords.fromCluster("logdiff export"), "transactions"))
-          .say(
-              "For a partition without a leader, give the log dirs of its brokers instead of the cluster.");
+          .say("If a partition has no leader, repeat the export on the log dirs of its brokers.");
     } else if (subject.has(Provision.EXPORT_ON_BROKERS)) {
       advice
           .say(
               purpose
-                  + " A slim copy has no values, so run this on each broker that has the partitions, or give --bootstrap-server instead of the log dirs.",
+                  + " A slim copy has no values, so run this on each broker that has the partitions.",
               export(Command.of("logdiff export", BrokerFiles.LOG_DIRS), "transactions"))
           .on(Nodes.REPLICAS);
     } else {
       advice
           .say(purpose, export(Command.of("logdiff export", Command.DIRS), "transactions"))
           .say(
-              "A whole copy that you keep counts as this save. If your copies lack partitions or later records of these producers, give the brokers' own log dirs or --bootstrap-server instead.");
+              "A whole copy that you keep counts as this save. If your copies lack partitions or later records of these producers, repeat the export on the brokers' own log dirs or with --bootstrap-server.");
     }
     return puttingTransactionsBack(advice);
   }

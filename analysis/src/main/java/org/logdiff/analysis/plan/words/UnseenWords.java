@@ -22,12 +22,13 @@ record UnseenWords(Subject subject) {
             "A replica that was not compared may be correct, and the others can then be rebuilt from it. "
                 + placeholder(),
             Command.comparison()
+                .onOtherCopies()
                 .and(OTHER_DIRS)
                 .andPartitions(subject.targets().size() == 1 ? subject.directories() : List.of()))
         .say(
             "No step here repairs "
                 + subject.one("that partition", "those partitions")
-                + ". If the files are lost for good, add --cannot-answer instead: that plan can lose data.")
+                + ". If the files are lost for good, repeat this run with --cannot-answer: that plan can lose data.")
         .build();
   }
 

@@ -87,7 +87,7 @@ record EvidenceJson(
                 partitions.run();
               }
               return PartitionJson.of(
-                  p, result.partition(p.partition()), keys, mostKeys, ofFinding);
+                  p, result.partition(p.partition()), keys, inputs, mostKeys, ofFinding);
             }),
         PlanJson.of(result.plan(), keys, inputs),
         report.failures(),

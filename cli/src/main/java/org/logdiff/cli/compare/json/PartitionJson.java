@@ -15,6 +15,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
@@ -97,6 +98,7 @@ record PartitionJson(
       PartitionReport report,
       PartitionResult result,
       KeyDisclosure keys,
+      GivenInputs inputs,
       int mostKeys,
       Runnable counter) {
     ListedFindings listed = new ListedFindings(report.findings(), mostKeys);
@@ -124,7 +126,7 @@ record PartitionJson(
         report.background().readers() == null
             ? null
             : report.background().readers().stream().map(ReaderJson::of).toList(),
-        OverallRemedyJson.of(ReleasedRecords.overallRemedy(result)),
+        OverallRemedyJson.of(ReleasedRecords.overallRemedy(result, inputs::stating)),
         PremisesJson.of(report.background().premises()),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.background().clusterId(),

@@ -60,7 +60,7 @@ public final class MisdirectedScript {
     }
     FixedPart.MISDIRECTED.describe(script);
     script.beginCode();
-    script.stateFile(Optional.empty());
+    script.lastComparison(Optional.empty());
     List<String> topicIds = new ArrayList<>();
     List<String> rights = new ArrayList<>();
     List<String> searched = new ArrayList<>();

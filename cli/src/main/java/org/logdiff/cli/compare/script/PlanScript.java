@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class PlanScript {
         "The function \"steps\" below has the partitions, brokers and keys of each step.");
     FixedPart.PLAN.describe(script);
     script.beginCode();
-    script.stateFile(stateFile);
+    script.lastComparison(stateFile);
     // Distinguishes this script's steps in the state directory from those of other scripts.
     script.line("PLAN_ID=" + UUID.randomUUID());
     script.line("HAS_STEPS=" + !plan.steps().isEmpty());
@@ -197,6 +198,7 @@ public final class PlanScript {
     private final ScriptedKeys keys = new ScriptedKeys();
     private final List<Step> all = new ArrayList<>();
     private final Map<Action, Integer> numbers = new IdentityHashMap<>();
+    private final Set<Assessment> asked = new HashSet<>();
     private int number;
 
     Steps(Plan plan, KeyRows keyRows, ScriptText script) {
@@ -234,18 +236,19 @@ public final class PlanScript {
                   : "Keep compaction paused",
               ofTopics("pause_compaction", paused, partition -> ""));
         }
-        if (action.targets().stream()
-            .anyMatch(each -> each.preconditions().contains(Precondition.FAULT_CONFIRMED))) {
-          addOnce("Ask whether the fault is confirmed", "confirm_fault", List::of);
-        }
+        addConfirmationBefore(action);
         addGateBefore(action);
-        Optional<Action> ifRunning = reassignmentInsteadOf(action);
-        Optional<Call> runnable = onCluster(ifRunning.orElse(action), keyRows, script);
-        if (ifRunning.isPresent() && runnable.isPresent()) {
-          note(ifRunning.get());
+        List<Action> ifRunning = reassignmentsInsteadOf(action);
+        Optional<Call> runnable = onCluster(action, keyRows, script);
+        if (!ifRunning.isEmpty() && runnable.isPresent()) {
+          ifRunning.forEach(this::note);
+          List<String> rows =
+              ifRunning.stream()
+                  .flatMap(each -> onCluster(each, keyRows, script).orElseThrow().rows().stream())
+                  .toList();
           add(
               PlanWords.rebuildTitle(action) + bytes(action),
-              new Call("rebuild " + action.broker().nodeId(), runnable.get().rows()));
+              new Call("rebuild " + action.broker().nodeId(), rows));
           continue;
         }
         if (runnable.isPresent()) {
@@ -264,6 +267,34 @@ public final class PlanScript {
           .filter(Assessment::allowsRebuild)
           .forEach(each -> rights.add(ClusterAction.REBUILD_BY_REASSIGNMENT, each));
       endWithRequestForReplicas();
+    }
+
+    /**
+     * Each broker's rebuild has its own question, and another step needs just one for a partition.
+     */
+    private void addConfirmationBefore(Action action) {
+      List<Assessment> unconfirmed =
+          action.targets().stream()
+              .filter(
+                  each ->
+                      action.phase() == Phase.REBUILD
+                          ? each.awaitsConfirmation()
+                          : each.preconditions().contains(Precondition.FAULT_CONFIRMED)
+                              && !asked.contains(each.assessment()))
+              .map(Target::assessment)
+              .toList();
+      asked.addAll(unconfirmed);
+      if (!unconfirmed.isEmpty()) {
+        add(
+            "Ask whether the fault is confirmed"
+                + (action.broker() == null ? "" : " on " + action.broker().name()),
+            new Call(
+                "confirm_fault",
+                unconfirmed.stream()
+                        .allMatch(each -> ScriptText.isOfTopic(each) && !each.isMetadataLog())
+                    ? unconfirmed.stream().map(PlanScript::partition).toList()
+                    : List.of()));
+      }
     }
 
     /**
@@ -397,12 +428,12 @@ public final class PlanScript {
     }
 
     /** A broker that was stopped in the evidence may have been started when the script runs. */
-    private Optional<Action> reassignmentInsteadOf(Action action) {
+    private List<Action> reassignmentsInsteadOf(Action action) {
       return plan.steps().stream()
           .filter(step -> step.actions().contains(action))
           .flatMap(step -> step.alternatives().stream())
           .filter(other -> other.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
-          .findFirst();
+          .toList();
     }
 
     private void note(Action action) {

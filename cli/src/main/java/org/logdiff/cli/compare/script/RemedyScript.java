@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 
@@ -24,6 +25,7 @@ public final class RemedyScript {
   private final ToolJson tool;
   private final RunJson run;
   private final Optional<Path> stateFile;
+  private GivenInputs inputs = GivenInputs.UNKNOWN;
 
   public RemedyScript(ToolJson tool, RunJson run) {
     this(tool, run, Optional.empty());
@@ -36,6 +38,12 @@ public final class RemedyScript {
     this.stateFile = stateFile;
     this.tool = tool;
     this.run = run;
+  }
+
+  /** Has the script's comparisons repeat the statements of a run. */
+  public RemedyScript with(GivenInputs given) {
+    inputs = given;
+    return this;
   }
 
   /** Writes it. */
@@ -63,7 +71,7 @@ public final class RemedyScript {
     omissions.addAll(tombstones.omissions());
     counts.add(tombstones.counts());
 
-    ScriptText script = new ScriptText(out);
+    ScriptText script = new ScriptText(out, inputs);
     script.comment(
         "Writes lost tombstones again. Made by %s %s at %s."
             .formatted(tool.name(), tool.version(), run.finishedAt()));
@@ -93,7 +101,7 @@ public final class RemedyScript {
       return counts;
     }
     script.beginCode();
-    script.stateFile(stateFile);
+    script.lastComparison(stateFile);
     script.identity(partitions, tombstones.partitions(), List.of());
     Rights rights = new Rights();
     tombstones.partitions().forEach(rights::toWriteTombstones);

@@ -117,8 +117,12 @@ final class ScriptText {
     line("");
   }
 
-  /** The script may run in another directory, so the path is absolute. */
-  void stateFile(Optional<Path> file) throws IOException {
+  /**
+   * Gives that comparison the statements and the state file, whose path is absolute because the
+   * script may run in another directory.
+   */
+  void lastComparison(Optional<Path> file) throws IOException {
+    line("STATEMENTS=(" + inputs.statementsForCluster() + ")");
     line(
         "PLAN_STATE_FILE="
             + Shell.quoted(file.map(each -> each.toAbsolutePath().toString()).orElse("none")));

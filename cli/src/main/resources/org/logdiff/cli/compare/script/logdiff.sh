@@ -54,7 +54,7 @@ compare_replicas() {
   known_findings >"$work/known"
   [ ! -s "$work/known" ] || selection+=(--known "$work/known")
   say 'Comparing the replicas on the running brokers.'
-  run_logdiff compare --require-all-replicas "${selection[@]}" "${@:2}"
+  run_logdiff compare --require-all-replicas "${selection[@]}" ${STATEMENTS[@]+"${STATEMENTS[@]}"} "${@:2}"
 }
 
 # Prints the log dirs of a broker if this host has them: BROKER_LOG_DIR_2 for broker 2, or else

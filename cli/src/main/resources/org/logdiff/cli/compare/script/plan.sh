@@ -22,8 +22,18 @@ for_next_round() {
   leave_out 'this step. Do it, and compare again for a new script.'
 }
 
+# Rows: TOPIC PARTITION; none for a metadata log or the files of a log dir.
 confirm_fault() {
-  confirm 'The copy alone does not prove the fault. Has a new copy, the broker or its own files confirmed it?'
+  local answer question='The copy alone does not prove the fault. Has a new copy, the broker or its own files confirmed it'
+  if [ ! -s "$work/rows" ]; then
+    confirm "$question?"
+  elif ! "$acts"; then
+    confirm "$question for $(names "$work/rows")?"
+  else
+    ask "$question for $(names "$work/rows")?"$'\nType yes if so:'
+    [ "$answer" = yes ] ||
+      hold "$work/rows" 'the fault is not confirmed. Check it and run this again, or compare again for a new script.'
+  fi
 }
 
 # The last step of a plan that waits for an answer. Its partitions stay as they are until the next round.

@@ -9,9 +9,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,11 +25,15 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Operation;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.samples.Effort;
@@ -34,6 +42,7 @@ import org.logdiff.samples.Effort;
 class PartialRebuildTest {
   @TempDir Path directory;
   private final ModelCluster cluster = new ModelCluster();
+  private final Set<String> doubted = new HashSet<>();
   private StandIns tools;
 
   @Test
@@ -126,6 +135,79 @@ class PartialRebuildTest {
         .never("still");
   }
 
+  @Test
+  void aFaultThatAwaitsItsCheckHasALaterStepWhoseCommandRefuses() throws Exception {
+    doubted.add("bar");
+    List<Plan.Step> rebuilds =
+        plan("bar", "foo").steps().stream().filter(step -> step.phase() == Phase.REBUILD).toList();
+
+    assertEquals(
+        "[[rebuild-by-reassignment kafka2 [foo-0]], [rebuild-by-reassignment kafka2 [bar-0]]]",
+        rebuilds.stream().map(Plan.Step::actions).toList().toString());
+    assertEquals(List.of(true, false), takesOut(rebuilds, ""));
+    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_3=yes;"));
+    assertEquals(List.of(true, true), takesOut(rebuilds, "CONFIRMED_ON_2=yes;"));
+  }
+
+  /** For each step, whether bash runs its first reassignment. */
+  private static List<Boolean> takesOut(List<Plan.Step> steps, String setting) throws Exception {
+    List<Boolean> runs = new ArrayList<>();
+    for (Plan.Step step : steps) {
+      String command = commands(step.actions().get(0), "kafka-reassign").get(0);
+      String line = "kafka-reassign-partitions.sh() { :; };" + setting + command;
+      runs.add(new ProcessBuilder("bash", "-c", line).start().waitFor() == 0);
+    }
+    return runs;
+  }
+
+  private static List<String> commands(Action action, String word) {
+    return PlanWords.of(action).instructions().stream()
+        .flatMap(each -> each.commands().stream())
+        .map(Command::text)
+        .filter(text -> text.contains(word))
+        .toList();
+  }
+
+  @Test
+  void aStoppedBrokerStartsOnceAndMovesAnUnconfirmedReplicaByItsOwnCommand() {
+    doubted.add("bar");
+    cluster.stopped.add(2);
+    for (String topic : List.of("bar", "foo")) {
+      cluster.topic(topic).isr.remove(2);
+      cluster.topic(topic).leader = 1;
+    }
+    List<Action> rebuilds =
+        plan("bar", "foo").actions().stream()
+            .filter(each -> each.phase() == Phase.REBUILD)
+            .toList();
+
+    assertEquals("[rebuild-on-disk kafka2 [bar-0, foo-0]]", rebuilds.toString());
+    assertEquals(
+        List.of("foo-0", "CONFIRMED_ON_2 bar-0"),
+        commands(rebuilds.get(0), " mv ").stream()
+            .map(
+                text ->
+                    Stream.of("CONFIRMED_ON_2", "bar-0", "foo-0")
+                        .filter(text::contains)
+                        .collect(Collectors.joining(" ")))
+            .toList());
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void theScriptRebuildsAnUnconfirmedReplicaOnlyAfterAYes() throws Exception {
+    doubted.add("bar");
+    write(plan("bar", "foo"));
+
+    tools
+        .run("script", "no\n", "--execute", StandIns.SERVER)
+        .ends(1, "Left out: the repair of bar-0", "the logs grow: bar.");
+    assertEquals(1, Collections.frequency(cluster.changes, "reassign 1,3"));
+
+    tools.run("script", "yes\n", "--execute", StandIns.SERVER).ends(0, "is carried out");
+    assertEquals(2, Collections.frequency(cluster.changes, "reassign 1,3"));
+  }
+
   private void stopBroker4In(String topic) {
     cluster.topic(topic).replicas = List.of(2, 1, 3, 4);
     cluster.stopped.add(4);
@@ -147,8 +229,16 @@ class PartialRebuildTest {
 
   private PartitionReport lostTombstone(String name) {
     ModelCluster.Topic topic = cluster.topic(name);
+    Finding finding = Reports.lostTombstone().with(List.of());
     PartitionReport report =
-        Compared.of(name, 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+        Compared.of(
+            name,
+            9,
+            0,
+            List.of(
+                doubted.contains(name)
+                    ? finding.with(List.of(new Reading(FindingKind.MISSING_SEGMENT, List.of())))
+                    : finding));
     Placement placement =
         new Placement(
             topic.replicas,

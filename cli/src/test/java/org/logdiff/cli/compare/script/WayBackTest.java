@@ -127,28 +127,40 @@ class WayBackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--plan", "--json=-", "--plan-script=-"})
+  @ValueSource(strings = {"--plan", "--json=-", "--plan-script=-", "--remedy-script=-"})
   void eachPrintedComparisonRepeatsTheStatements(String output) {
     String plan =
         incident
             .logdiff(
                 List.of("--bootstrap-server", SERVER, "--away=2", "--no-unclean-election", output))
             .out()
-            .replaceFirst("(?s)^\\{.*\n  \"plan\"", "")
-            .replaceAll(" \\\\\n *", " ");
+            .replaceAll(" \\\\\n#? *", " ");
 
     List<String> comparisons =
-        Pattern.compile("(?m)(^ *|\")logdiff (--b|DIR).*")
+        Pattern.compile("(?m)(^#? *|\")logdiff (--b|DIR).*")
             .matcher(plan)
             .results()
             .map(MatchResult::group)
             .toList();
 
-    assertEquals(2, comparisons.size(), comparisons::toString);
+    // The JSON has each in its plan, and in the remedy of the partition.
+    assertEquals(output.contains("json") ? 4 : 2, comparisons.size(), comparisons::toString);
     comparisons.forEach(
         each ->
             assertTrue(
                 each.contains(" --away 2") && each.contains(" --no-unclean-election"), each));
+  }
+
+  @Test
+  void theLastComparisonOfAScriptRepeatsTheStatements() throws Exception {
+    repair("script", "no\n");
+
+    assertEquals(
+        List.of(true),
+        incident.cluster.calls.stream()
+            .filter(call -> call.contains("--require-all-replicas"))
+            .map(call -> call.contains("--away 2 --no-unclean-election"))
+            .toList());
   }
 
   @Test

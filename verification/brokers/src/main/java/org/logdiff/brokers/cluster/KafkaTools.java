@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.brokers.server.KafkaRelease;
@@ -183,6 +185,16 @@ public final class KafkaTools {
     }
   }
 
+  /** The variables that confirm a command's faults, which are staged on the brokers' own files. */
+  public static Map<String, String> confirmations(String command) {
+    return Pattern.compile("CONFIRMED_ON_\\w+")
+        .matcher(command)
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .collect(Collectors.toMap(name -> name, name -> "yes"));
+  }
+
   /** The directory to put on the PATH. */
   public Path directory() {
     return directory;
@@ -205,6 +217,7 @@ public final class KafkaTools {
     shell.environment().put("READ_TIMEOUT_MS", "60000");
     shell.environment().put("COMMAND_CONFIG", clientProperties.toString());
     shell.environment().put("XDG_STATE_HOME", directory.resolveSibling("state").toString());
+    shell.environment().putAll(confirmations(command));
     shell.environment().putAll(environment);
     return new Running(command, shell.directory(directory.getParent().toFile()));
   }

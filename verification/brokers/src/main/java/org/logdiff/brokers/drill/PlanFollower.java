@@ -459,7 +459,8 @@ final class PlanFollower {
       throw new IllegalStateException(
           "a command of the plan fails: " + command + "\n" + result.firstLine());
     }
-    if (command.matches("kafka-(reassign-partitions|topics).sh .*--(execute|create) .*")) {
+    if (command.matches(
+        "(: .* && )?kafka-(reassign-partitions|topics).sh .*--(execute|create) .*")) {
       cluster.awaitInSync();
     }
     for (Answer answer : result.answers()) {

@@ -119,6 +119,7 @@ final class Terminal {
         "KCAT_CONFIG",
         Files.writeString(cluster.directory.resolve("kcat.conf"), "batch.num.messages=5\n")
             .toString());
+    environment.putAll(KafkaTools.confirmations(command));
     environment.putAll(variables);
     note(
         "$ "
