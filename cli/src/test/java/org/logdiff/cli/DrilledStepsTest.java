@@ -19,14 +19,16 @@ import org.logdiff.analysis.plan.RescueStep.ExportAction;
 import org.logdiff.analysis.plan.RescueStep.SalvageAction;
 import org.logdiff.brokers.drill.DrilledSteps;
 
-/** A new step that changes something needs a drill, or else the manual says that it has none. */
+/**
+ * A new step that changes something needs a drill, unless the manual says why none can be staged.
+ */
 class DrilledStepsTest {
   private static final Pattern LISTED = Pattern.compile("(?m)^\\| (`[^|]+) \\|");
 
   @Test
   void eachStepThatChangesSomethingIsInOnePartOfTheTable() {
     List<String> listed =
-        Stream.of(DrilledSteps.drilled(), DrilledSteps.NEVER_RUN, DrilledSteps.NOT_YET_DRILLED)
+        Stream.of(DrilledSteps.drilled(), DrilledSteps.NEVER_RUN)
             .flatMap(part -> part.stream())
             .toList();
     Set<String> missing = changingSteps();
@@ -41,7 +43,6 @@ class DrilledStepsTest {
     String page = Files.readString(Path.of("docs/internals/trials.md"));
 
     assertEquals(new TreeSet<>(DrilledSteps.NEVER_RUN), listedIn(page, "Never run"));
-    assertEquals(new TreeSet<>(DrilledSteps.NOT_YET_DRILLED), listedIn(page, "Not yet drilled"));
     String count =
         "Of the %d kinds of step that change something, %d are"
             .formatted(changingSteps().size(), DrilledSteps.drilled().size());

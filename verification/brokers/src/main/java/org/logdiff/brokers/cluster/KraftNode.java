@@ -66,8 +66,13 @@ public final class KraftNode extends Server {
     settings.put(
         isDynamic ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters",
         voters.stream()
-            .map(voter -> (isDynamic ? "" : voter.id + "@") + voter.controllerAddress)
+            .map(voter -> isDynamic ? voter.controllerAddress : voter.asVoter())
             .collect(Collectors.joining(",")));
+  }
+
+  /** As in {@code controller.quorum.voters}. */
+  public String asVoter() {
+    return id + "@" + controllerAddress;
   }
 
   /** On an empty volume. */

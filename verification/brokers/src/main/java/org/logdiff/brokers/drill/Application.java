@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -92,15 +93,22 @@ final class Application implements AutoCloseable {
 
   /** Every third transaction is aborted. The producer must have a transactional id. */
   void writeTransactions(TopicPartition partition, int transactions) throws Exception {
+    writeTransactions(
+        partition, IntStream.range(0, transactions).mapToObj(i -> i % 3 != 1).toList());
+  }
+
+  /**
+   * @param outcomes for each transaction, whether it is committed
+   */
+  void writeTransactions(TopicPartition partition, List<Boolean> outcomes) throws Exception {
     producer.initTransactions();
-    for (int i = 0; i < transactions; i++) {
-      boolean aborts = i % 3 == 1;
+    for (boolean commits : outcomes) {
       producer.beginTransaction();
-      write(partition, BATCH_RECORDS, Duration.ZERO, aborts ? Fate.HIDDEN : Fate.SERVED);
-      if (aborts) {
-        producer.abortTransaction();
-      } else {
+      write(partition, BATCH_RECORDS, Duration.ZERO, commits ? Fate.SERVED : Fate.HIDDEN);
+      if (commits) {
         producer.commitTransaction();
+      } else {
+        producer.abortTransaction();
       }
     }
   }
@@ -125,6 +133,14 @@ final class Application implements AutoCloseable {
     producer.flush();
     sent.get();
     ledger.decide(Fate.HIDDEN, entry::equals);
+  }
+
+  /** Writes a record again, or a tombstone if the record must not be served. */
+  void writeAgain(Ledger.Entry entry) throws Exception {
+    String value = entry.fate() == Fate.HIDDEN ? null : valueOf(entry.key());
+    Future<RecordMetadata> sent = send(entry.topicPartition(), Duration.ZERO, entry.key(), value);
+    producer.flush();
+    sent.get();
   }
 
   private Future<RecordMetadata> send(

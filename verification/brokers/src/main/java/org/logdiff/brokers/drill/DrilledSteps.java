@@ -43,6 +43,8 @@ public final class DrilledSteps {
           4.4/stopped-with-wrong-replica@1    move-leadership pause-compaction rebuild-on-disk
           4.4/stopped-with-wrong-replica@1    resume-compaction restore-preferred-leaders
           4.4/marker-lost-on-all-replicas@1   release-consumers
+          4.4/markers-replaced@1              check-later-marker
+          4.4/diverged-in-the-middle@1        choose-replica
           4.4/offsets-partitions-added@1      commit-offsets-again
           4.4-jbod/node-misconfigured@1       format-new-disk remove-directory-id correct-log-start
           4.4-jbod/node-misconfigured@1       write-meta-properties correct-properties restore-node-id
@@ -80,6 +82,7 @@ public final class DrilledSteps {
           applications    restart-connect-workers restore-streams-stores
           usage-remedies  divide-retention-bytes roll-for-retention enlarge-offset-map
           usage-remedies  move-stray-directories
+          lost-disks      move-clean-shutdown-file replace-voter
           oversized-batch raise-max-message-bytes
           open-transactions correct-wrong-outcomes ask-coordinator wait-for-transaction
           open-transactions keep-committed-transaction ask-about-lost-records find-outcome
@@ -94,15 +97,6 @@ public final class DrilledSteps {
           "resume-reconciliation",
           "restart-schema-registry",
           "finish-two-phase-commit");
-
-  /** These could be staged. docs/internals/trials.md says what comes closest for each. */
-  public static final List<String> NOT_YET_DRILLED =
-      List.of(
-          """
-          replace-voter move-clean-shutdown-file choose-replica check-later-marker
-          """
-              .strip()
-              .split("\\s+", -1));
 
   private static final Set<String> CARRIED_OUT_BY_TRIAL = ConcurrentHashMap.newKeySet();
 

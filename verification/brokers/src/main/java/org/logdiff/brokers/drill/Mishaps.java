@@ -80,6 +80,7 @@ enum Mishaps {
   DIVERGED_IN_THE_MIDDLE(DivergedInTheMiddle::new, Need.PEER, Need.ALONE),
   MARKER_LOST_ON_ALL_REPLICAS(
       MarkerLostOnAllReplicas::new, Need.PEER, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
+  MARKERS_REPLACED(MarkersReplaced::new, Need.NEWEST_PLAIN, Need.PEER, Need.RUNNING, Need.ALONE),
   PRODUCER_EPOCH_EXHAUSTED(
       ProducerEpochExhausted::new, Need.KRAFT, Need.UPGRADABLE, Need.RUNNING, Need.ALONE),
   LOG_END_COMPACTED_AWAY(

@@ -16,6 +16,7 @@ import org.logdiff.brokers.trial.FullDisk;
 import org.logdiff.brokers.trial.GatedRebuildsTrial;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
+import org.logdiff.brokers.trial.LostDisksTrial;
 import org.logdiff.brokers.trial.MaintenanceTrial;
 import org.logdiff.brokers.trial.ManyMarkersTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
@@ -169,6 +170,11 @@ final class Trials {
               "[RELEASE[/SCENARIO]...]",
               "damages metadata logs and quorums, and tries the ways back",
               WholeQuorums::main),
+          new Trial(
+              "lost-disks",
+              "",
+              "follows start for an eligible replica without its log, and a voter with a new disk",
+              LostDisksTrial::main),
           new Trial(
               "usage-remedies",
               "[SMALL_VOLUME]",

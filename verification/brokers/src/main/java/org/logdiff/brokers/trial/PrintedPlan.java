@@ -66,7 +66,9 @@ final class PrintedPlan {
   }
 
   static List<TopicPartition> partitionsOf(JsonNode action) {
-    return action.path("targets").findValuesAsText("partition").stream()
+    return action.path("targets").findValues("partition").stream()
+        .filter(JsonNode::isTextual) // a step about a whole node has none
+        .map(JsonNode::asText)
         .map(
             name ->
                 new TopicPartition(
