@@ -156,7 +156,8 @@ class MarkerLackedByAllTest {
       throws IOException {
     loseMarker(!isLaterCommit, true);
     log.appendMarker(7, isLaterCommit);
-    Run run = expect(1, cluster.run(Stream.of("--plan")));
+    Run run = expect(1, cluster.run(Stream.of("--plan")), "may have the wrong outcome");
+    assertFalse(run.text().contains("no difference"), run.out());
     assertEquals(
         List.of(
             "pause-compaction",

@@ -283,7 +283,8 @@ public record Detail(
     return has(Fact.OPEN_ON_ALL_REPLICAS) || isMarkerReplaced();
   }
 
-  boolean isMarkerReplaced() {
+  /** Whether every replica takes the producer's next marker for the lost one. */
+  public boolean isMarkerReplaced() {
     return has(Fact.REPLACED_BY_COMMIT) || has(Fact.REPLACED_BY_ABORT);
   }
 

@@ -102,6 +102,12 @@ public enum Symptom {
     }
     Symptom gravest =
         seen(finding).map(Symptom::of).min(Comparator.naturalOrder()).orElse(NONE_SEEN);
+    // Replicas that agree on an outcome show no difference, and may all be wrong.
+    if (gravest == NONE_SEEN
+        && finding.kind() == FindingKind.LOST_END_MARKER
+        && finding.detail().isMarkerReplaced()) {
+      return WRONG_OUTCOME;
+    }
     if (gravest == COMMITTED_HIDDEN
         && finding.replica() == null
         && finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE)) {
