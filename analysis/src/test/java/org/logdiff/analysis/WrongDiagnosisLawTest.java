@@ -16,12 +16,15 @@ import org.logdiff.samples.Effort;
  */
 class WrongDiagnosisLawTest {
 
-  /** In 95 and 155, a wrong COMMIT replaces a record of another producer's running transaction. */
+  /**
+   * In 95 and 155, a wrong COMMIT replaces a record of another producer's running transaction. In
+   * 204995, a stopped replica also has that producer's earlier transaction open.
+   */
   @Test
   void noWrongMarkerCostsAValue() {
     holds(
         "transactions",
-        LongStream.of(16, 26, 28, 45, 60, 95, 155, 390, 489, 966),
+        LongStream.of(16, 26, 28, 45, 60, 95, 155, 390, 489, 966, 204995),
         Effort.of(32, 600),
         "abort-transaction",
         "commit-transaction",

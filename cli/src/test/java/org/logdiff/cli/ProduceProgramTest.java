@@ -175,6 +175,22 @@ class ProduceProgramTest {
   }
 
   @Test
+  void anAppendedTransactionRestoresOnlyTheKeysThatAWrongCommitHolds() throws Exception {
+    serve("14 b appended", "16 a wrong", "17 c wrong", "18 c appended");
+    Path joined =
+        file(
+            "10 a old",
+            "11 c old",
+            "14 b appended",
+            "15 a appended",
+            "18 c appended",
+            "19 deleted appended");
+
+    assertEquals(
+        List.of("a=appended"), produce(joined, file("16 a wrong", "17 c wrong"), COMPACTED));
+  }
+
+  @Test
   void bytesAndHeadersAreExact() throws Exception {
     Path file =
         edited(

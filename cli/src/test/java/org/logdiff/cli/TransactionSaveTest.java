@@ -97,6 +97,42 @@ class TransactionSaveTest extends SaveFixture {
     assertEquals(List.of(0, 1, 2, 2, 4), offsets("foo-0.7-0.jsonl"));
   }
 
+  /** The way back takes the replaced values unseen, so none of them may be aborted later. */
+  @Test
+  void eachUndecidedTransactionWithAReplacedRecordGetsAFileOfItsOwn() throws IOException {
+    segment("logs/b1/foo-0", 0, data(0, 0, "a"), data(1, 8, "a"));
+    segment(
+        "logs/b2/foo-0",
+        0,
+        data(0, 0, "a"),
+        data(1, 8, "a"),
+        marker(2, 8, false),
+        data(3, 8, "a"),
+        data(4, 9, "b"),
+        data(5, 7, "a"),
+        data(6, 8, "c"));
+
+    export(0, folder.resolve("logs"), "--transaction=foo-0:7:5");
+
+    assertEquals(
+        List.of(
+            "foo-0.7-5.jsonl", "foo-0.7-5.replaced.jsonl", "foo-0.8-1.jsonl", "foo-0.8-3.jsonl"),
+        files());
+    assertEquals(List.of(0), offsets("foo-0.7-5.replaced.jsonl"));
+    assertEquals(List.of(1), offsets("foo-0.8-1.jsonl"));
+    assertEquals(List.of(3, 6), offsets("foo-0.8-3.jsonl"));
+  }
+
+  @Test
+  void aReplacedRecordWhoseMarkerIsUnreadableIsSaved() throws IOException {
+    segment("b1/foo-0", 0, data(0, 8, "a"), new byte[marker(1, 8, true).length], data(2, 7, "a"));
+
+    export(0, folder.resolve("b1"), "--transaction=foo-0:7:2");
+
+    assertEquals(List.of(), offsets("foo-0.7-2.replaced.jsonl"));
+    assertEquals(List.of(0), offsets("foo-0.8-0.jsonl"));
+  }
+
   @Test
   void anAbsentPartitionDoesNotStopTheProducersOtherRecords() throws IOException {
     segment("b1/bar-0", 0, data(0, 7, "a"), marker(1, 7, true), data(2, 7, "a"), data(3, 8, "b"));

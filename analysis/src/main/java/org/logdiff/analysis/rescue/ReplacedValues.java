@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 
 /**
@@ -24,6 +25,7 @@ import org.logdiff.format.batch.RecordCursor;
  * there.
  */
 final class ReplacedValues implements AutoCloseable {
+  private final TopicPartition partition;
   private final PagePool pool = PagePool.unlimited();
   private final LatestRecords keys = new LatestRecords(pool);
   private final Map<SavedTransaction, Found> transactions = new HashMap<>();
@@ -31,7 +33,8 @@ final class ReplacedValues implements AutoCloseable {
   private final Set<KafkaUuid> topicIds = new HashSet<>();
   private final Map<GivenReplica, LatestRecords> committed = new LinkedHashMap<>();
   private final Map<GivenReplica, Outcomes> outcomes = new HashMap<>();
-  private final Map<Long, Long> openOffsets = new TreeMap<>();
+  private final Map<GivenReplica, Map<Long, Long>> undecidedUpTo = new HashMap<>();
+  private final List<SavedTransaction> undecided = new ArrayList<>();
   private long lastOffset = -1;
   private long longestSpan;
 
@@ -39,6 +42,10 @@ final class ReplacedValues implements AutoCloseable {
   private static final class Found {
     final Map<GivenReplica, LongStream.Builder> offsets = new LinkedHashMap<>();
     long lastOffset;
+  }
+
+  ReplacedValues(TopicPartition partition) {
+    this.partition = partition;
   }
 
   /** Takes each record of each transaction, before {@link #search}. */
@@ -91,8 +98,24 @@ final class ReplacedValues implements AutoCloseable {
     Outcome outcome = outcomeOf(at);
     if (outcome == Outcome.COMMITTED) {
       committed.get(at.given).put(at.record);
-    } else if (outcome == Outcome.OPEN && offset < keys.offsetOf(at.record) && !isSaved(at)) {
-      openOffsets.putIfAbsent(at.batch().producerId(), offset);
+    } else if (outcome != Outcome.ABORTED && offset < keys.offsetOf(at.record) && !isSaved(at)) {
+      noteUndecided(at);
+    }
+  }
+
+  /** A replica that lags can have an earlier transaction of the same producer open. */
+  private void noteUndecided(ChosenRecords at) {
+    long producerId = at.batch().producerId();
+    long offset = at.record.offset();
+    Map<Long, Long> noted = undecidedUpTo.computeIfAbsent(at.given, none -> new HashMap<>());
+    if (offset > noted.getOrDefault(producerId, -1L)) {
+      long last =
+          outcomes.get(at.given).unended().stream()
+              .filter(each -> each.producerId() == producerId && each.firstOffset() <= offset)
+              .mapToLong(UnendedTransaction::lastOffset)
+              .reduce(offset, Math::max);
+      noted.put(producerId, last);
+      undecided.add(new SavedTransaction(partition, producerId, offset, last, false));
     }
   }
 
@@ -105,11 +128,11 @@ final class ReplacedValues implements AutoCloseable {
   }
 
   /**
-   * After {@link #search}, by producer id, the first record that would be replaced, and whose own
-   * transaction is still open. That transaction may yet commit.
+   * After {@link #search}, the other transactions that some replica has open or with an unknown
+   * outcome, each from its first record that would be replaced. They may turn out to be committed.
    */
-  Map<Long, Long> stillOpen() {
-    return openOffsets;
+  List<SavedTransaction> undecided() {
+    return SavedTransaction.byPartition(undecided).getOrDefault(partition, List.of());
   }
 
   private void noteEarlier(RecordCursor record, Found found) {

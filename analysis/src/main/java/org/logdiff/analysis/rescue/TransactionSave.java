@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -141,7 +140,7 @@ public final class TransactionSave {
         ReplicasToSave.in(view, fetched.logDirs().stream().map(List::of).toList(), report)
             .getOrDefault(partition, List.of()));
     List<GivenReplica> replicas = new ArrayList<>();
-    try (ReplacedValues replaced = new ReplacedValues()) {
+    try (ReplacedValues replaced = new ReplacedValues(partition)) {
       for (FoundReplica copy : copies) {
         open(copy, cluster).ifPresent(replicas::add);
       }
@@ -169,9 +168,8 @@ public final class TransactionSave {
         for (SavedTransaction each : transactions) {
           write(each, ".replaced.jsonl", replaced.of(each), at -> {});
         }
-        for (Map.Entry<Long, Long> open : replaced.stillOpen().entrySet()) {
-          saveRecords(
-              SavedTransaction.from(partition, open.getKey(), open.getValue()), replicas, at -> {});
+        for (SavedTransaction each : replaced.undecided()) {
+          saveRecords(each, replicas, at -> {});
         }
       }
     } finally {

@@ -174,7 +174,7 @@ public record SaveWords(Subject subject) {
             GET_PROGRAM,
             PRODUCE.and("\"${SAVED:?}\""))
         .toUndo(
-            "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced, and delete the keys that had none. That does not undo what consumers have read."
+            "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced, and delete the keys that had none. If a file of that partition has no .replaced.jsonl, its transaction was still undecided. Append it to the replaced values if that transaction was committed, and never otherwise. Nothing undoes what consumers have read."
                 + NO_OTHER_WRITERS,
             GET_PROGRAM,
             PRODUCE.and("\"${SAVED%.jsonl}.replaced.jsonl\"", "\"${SAVED:?}\"", DELETING));
