@@ -71,14 +71,8 @@ class RetiredTermsTest {
           .forEach(token -> note(EDIT_OF_COMMAND, file, token.group(), found));
     }
 
-    // The first is the operator's answer, which no command may contain. The plan's reference names
-    // the others.
-    assertEquals(
-        List.of(
-            "QuestionWords.java: Add --no-unclean-election",
-            "RebuildWords.java: out of this step",
-            "RescueSaveWords.java: leave it out"),
-        found);
+    // This option is the operator's answer, which no command may contain.
+    assertEquals(List.of("QuestionWords.java: Add --no-unclean-election"), found);
   }
 
   @Test

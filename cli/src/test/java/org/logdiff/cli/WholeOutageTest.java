@@ -1,12 +1,14 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Samples;
 
 /** No command is green after an outage that has lost committed records, or is about to. */
 class WholeOutageTest {
@@ -128,6 +131,34 @@ class WholeOutageTest {
 
     onAll("compare", "-p", "foo-0", "--brokers-were", "down", "--verbose")
         .assertIs(3, "foo-0: undetermined, 1 warning");
+  }
+
+  @Test
+  void theOnlyReplicaThatCanLeadIsNotRebuiltWhileItsBrokerMustStayStopped() throws IOException {
+    List<Object> words = new ArrayList<>();
+    for (Path logDir :
+        Samples.named("tombstone-gone-before-catch-up").copyTo(folder.resolve("copy")).brokers()) {
+      Path metadata = logDir.resolve("__cluster_metadata-0");
+      if (Files.exists(metadata)) {
+        Files.move(metadata, folder.resolve("metadata-" + logDir.getFileName()));
+      }
+      words.add(logDir);
+    }
+    Path described =
+        Files.writeString(
+            folder.resolve("described.txt"),
+            """
+            Topic: foo\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: cleanup.policy=compact
+            \tTopic: foo\tPartition: 0\tLeader: none\tReplicas: 1,2,3\tIsr: 2
+            """);
+    words.addAll(List.of("-p", "foo-0", "--config", described, "--plan"));
+
+    Printed plan = run(words.toArray());
+
+    plan.assertIs(1, "This plan neither moves nor rebuilds foo-0", "Pause compaction");
+    for (String command : List.of("mv foo-0", "kafka-reassign-partitions.sh", "--delete-config")) {
+      assertFalse(plan.text.contains(command), plan.text);
+    }
   }
 
   private void indexAnAbortBeyondTheLogEnd() throws IOException {

@@ -150,17 +150,20 @@ public final class Planner {
 
   private Plan plan(List<Assessment> partitions) {
     List<Action> sorted = new ArrayList<>(EarlyStarts.fitted(actions));
-    sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
-    // A broker starts with all its partitions, and so only once they are all ready for that.
-    sorted.removeIf(action -> action.type() == CATCH_UP && starts.staysStopped(action.broker()));
-    sorted.removeIf(
-        action ->
-            action.type() == ClusterAction.KEEP_STOPPED && !starts.staysStopped(action.broker()));
     sorted.replaceAll(
         action ->
             action.phase() == Phase.MOVE_LEADERSHIP
                 ? action.after(starts.started(), starts.leftStopped())
                 : action);
+    leaveOutWhereNoMoveIsPossible(sorted);
+    List<Action> rebuilds = List.copyOf(sorted);
+    sorted.removeIf(
+        action -> action.type() == START_BROKER && isRebuilt(action.broker(), rebuilds));
+    // A broker starts with all its partitions, and so only once they are all ready for that.
+    sorted.removeIf(action -> action.type() == CATCH_UP && starts.staysStopped(action.broker()));
+    sorted.removeIf(
+        action ->
+            action.type() == ClusterAction.KEEP_STOPPED && !starts.staysStopped(action.broker()));
     yieldToStoppedBrokers(sorted);
     for (Action widening : actions) {
       if (widening.type() == ClusterAction.WIDEN_ISR) {
@@ -217,6 +220,36 @@ public final class Planner {
       i += together.size();
     }
     return Plan.of(steps, partitions);
+  }
+
+  /**
+   * A rebuild would empty the only replica that can lead, or copy a wrong leader. So the next
+   * comparison plans the repair of such a partition, and its topic stays paused.
+   */
+  private static void leaveOutWhereNoMoveIsPossible(List<Action> actions) {
+    List<Target> waiting =
+        actions.stream()
+            .filter(action -> action.type() == ClusterAction.MOVE_LEADERSHIP)
+            .flatMap(action -> action.targets(Provision.MOVE_AFTER_REPAIR).stream())
+            .toList();
+    Set<String> partitions = waiting.stream().map(Target::partition).collect(Collectors.toSet());
+    Set<String> topics =
+        waiting.stream().map(each -> each.assessment().topic()).collect(Collectors.toSet());
+    actions.replaceAll(
+        action -> {
+          Predicate<Target> waits =
+              action.type() == ClusterAction.RESUME_COMPACTION
+                      || action.type() == ClusterAction.RESUME_RECONCILIATION
+                  ? target -> topics.contains(target.assessment().topic())
+                  : target ->
+                      (action.type() == REBUILD_BY_REASSIGNMENT
+                              || action.type() == ClusterAction.RESTORE_PREFERRED_LEADERS)
+                          && partitions.contains(target.partition());
+          return action.targets().stream().noneMatch(waits)
+              ? action
+              : action.only(action.targets().stream().filter(waits.negate()).toList());
+        });
+    actions.removeIf(action -> action.targets().isEmpty());
   }
 
   /** The partitions whose fault is proven, and then those whose fault awaits a check. */
@@ -303,7 +336,7 @@ public final class Planner {
   }
 
   /** A rebuild on its disk ends with its start. */
-  private boolean isRebuilt(Broker broker) {
+  private static boolean isRebuilt(Broker broker, List<Action> actions) {
     return actions.stream()
         .anyMatch(
             action ->

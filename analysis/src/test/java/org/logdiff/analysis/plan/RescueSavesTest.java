@@ -108,6 +108,7 @@ class RescueSavesTest {
               "logdiff export .*SAVED.* --skip-open --latest --out replaced.jsonl",
               "logdiff explain --produce-program >ProduceRecords.java",
               "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl undone.jsonl",
+              "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl",
               "kafka-run-class.sh ProduceRecords.java .* undone.jsonl --delete-new-keys"),
           commands(steps.get(steps.size() - 1).undo()).lines().toList());
     }

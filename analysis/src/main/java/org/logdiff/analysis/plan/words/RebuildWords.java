@@ -88,9 +88,16 @@ record RebuildWords(Subject subject) {
                 ? "Move the leadership of " + subject.partitions()
                 : "Start " + Subject.together(started) + ", and move the leadership";
     List<Target> elected = subject.targets(Provision.ELECTED_BY_START);
+    List<Target> waiting = subject.targets(Provision.MOVE_AFTER_REPAIR);
     List<Target> moved =
-        subject.targets().stream().filter(each -> !elected.contains(each)).toList();
-    if (moved.isEmpty()) {
+        subject.targets().stream()
+            .filter(each -> !elected.contains(each) && !waiting.contains(each))
+            .toList();
+    if (moved.isEmpty() && elected.isEmpty()) {
+      shortTitle =
+          started.isEmpty() ? "Move no leadership yet" : "Start " + Subject.together(started);
+      title = shortTitle;
+    } else if (moved.isEmpty()) {
       shortTitle = "Start " + Subject.together(started);
       title =
           shortTitle
@@ -104,6 +111,7 @@ record RebuildWords(Subject subject) {
               + subject.partitionsByName();
     }
     if (started.isEmpty()
+        && !moved.isEmpty()
         && subject.targets(Provision.ONLY_DEMOTES_SHORT_REPLICAS).size()
             == subject.targets().size()) {
       shortTitle =
@@ -153,9 +161,9 @@ record RebuildWords(Subject subject) {
                     + " is in the ISR or the ELR, so that replica has to lead until a correct one has joined the ISR. Keep the consumers stopped until then.")
             .sayIf(
                 subject.has(Provision.MOVE_AFTER_REPAIR),
-                "Leave "
+                "This plan neither moves nor rebuilds "
                     + subject.partitions(Provision.MOVE_AFTER_REPAIR)
-                    + " out of this step and of the rebuilds, because the move needs a broker that must stay stopped for now. Compare again when that broker runs.")
+                    + ", because the move needs a broker that must stay stopped for now. Compare again when that broker runs.")
             .sayIf(
                 subject.has(Provision.START_MAY_ELECT_UNSEEN),
                 "Nothing is known about the replicas on "
@@ -179,7 +187,10 @@ record RebuildWords(Subject subject) {
       return advice.build();
     }
     // One stopped broker would fail the move of all partitions in its file.
-    List<Target> blocked = subject.targets(Provision.LIST_MAY_HAVE_STOPPED_BROKER);
+    List<Target> blocked =
+        subject.targets(Provision.LIST_MAY_HAVE_STOPPED_BROKER).stream()
+            .filter(moved::contains)
+            .toList();
     List<Target> movable = moved.stream().filter(each -> !blocked.contains(each)).toList();
     List<Command> apart =
         movable.isEmpty()
@@ -209,7 +220,7 @@ record RebuildWords(Subject subject) {
                 target -> target.leaders().order(),
                 TOOLS.electPreferred(file)))
         .sayIf(
-            subject.has(Provision.LIST_MAY_HAVE_STOPPED_BROKER),
+            !blocked.isEmpty(),
             "The tool answers \"Unknown broker id\" if a list has a stopped broker, as that of "
                 + subject.partitions(Provision.LIST_MAY_HAVE_STOPPED_BROKER)
                 + " may. If a wrong replica leads such a partition, a clean restart of that broker hands the leadership to another member of the ISR."

@@ -62,7 +62,7 @@ final class RescueSaveWords {
         collect(written, BrokerFiles.newFolder("fetched")));
     restore(written, advice);
     advice.toUndo(
-        "The program names the keys that had no value in the backup. Only if none of them should exist, delete them. To delete only some, first repeat both exports with --key for those.",
+        "The program names the keys that had no value in the backup. Only if none of them should exist, delete them. To delete only some, first run both exports again with a KEY that matches only those.",
         SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl", SaveWords.DELETING));
   }
 
@@ -72,13 +72,16 @@ final class RescueSaveWords {
    */
   private static void restore(List<String> written, AdviceBuilder advice) {
     advice.toUndo(
-        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. In both exports, repeat --key for more keys, or leave it out if no application has written since the backup. Either export can end with status 3, because a backup does not show the number of partitions. If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl before you run the program. If a key is skipped as deleted, and a produced tombstone did that, run the last command again without undone.jsonl.",
+        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. KEY is a key, or /REGEX/ for several. Set it to /^/, which matches all, only if no application has written since the backup. Either export can end with status 3, because a backup does not show the number of partitions. If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl before you run the program.",
         Command.of("now=" + BrokerFiles.newFolder("now"), "&&")
             .and(collect(written, "\"$now\"").parts()),
         keys("${now:?}", written).and("--out undone.jsonl"),
         keys("${SAVED:?}", written).and("--latest", "--out replaced.jsonl"),
         SaveWords.GET_PROGRAM,
         SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl"));
+    advice.toUndo(
+        "Only if the program has skipped keys as deleted, and the produced tombstones did that, restore them.",
+        SaveWords.PRODUCE.and("replaced.jsonl"));
   }
 
   private static Command collect(List<String> written, String folder) {
