@@ -62,10 +62,10 @@ public record Command(
     return new Command(others, List.of(), changesFiles, readsOtherCopies);
   }
 
-  /** The shell refuses the command unless the operator has set a variable. */
+  /** The shell refuses the command unless the operator has set a variable to yes. */
   Command onlyWith(String variable) {
     List<String> all = new ArrayList<>(parts);
-    all.add(0, ": \"${" + variable + ":?}\" &&");
+    all.add(0, "[ \"${" + variable + ":?}\" = yes ] &&");
     List<Listing> moved =
         listings.stream()
             .map(

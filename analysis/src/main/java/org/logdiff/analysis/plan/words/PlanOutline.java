@@ -148,7 +148,7 @@ public final class PlanOutline {
       String joined = PlanWords.joinedTitles(step, PlanOutline::clause);
       boolean isLast = step.actions().stream().map(Action::type).toList().equals(LAST_ACTIONS);
       return new Advice.ShortTitle(
-          isLast ? clause(first) + ", then undo the pause and the leader move" : joined, "");
+          isLast ? clause(first) + ", then restore compaction and leadership" : joined, "");
     }
     Advice named = PlanWords.of(new Subject(first, step.actions()));
     Advice counted = PlanWords.of(new Subject(first, step.actions(), true));

@@ -146,6 +146,7 @@ class PartialRebuildTest {
         rebuilds.stream().map(Plan.Step::actions).toList().toString());
     assertEquals(List.of(true, false), takesOut(rebuilds, ""));
     assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_3=yes;"));
+    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_2=no;"));
     assertEquals(List.of(true, true), takesOut(rebuilds, "CONFIRMED_ON_2=yes;"));
   }
 
