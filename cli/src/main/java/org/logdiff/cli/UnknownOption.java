@@ -113,7 +113,11 @@ final class UnknownOption {
         .stream().limit(2).map(Output::advice).reduce((one, other) -> one + "; " + other);
   }
 
+  /** Empty at the prompt, because the shell's commands are not those of the command line. */
   private static Optional<String> ofOtherCommands(String name, Console console) {
+    if (console.printable().isAtPrompt()) {
+      return Optional.empty();
+    }
     List<String> commands =
         CommandTree.names().stream()
             .filter(command -> namesIn(CommandTree.command(command, console)).contains(name))

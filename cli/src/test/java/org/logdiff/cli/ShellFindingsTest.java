@@ -36,6 +36,6 @@ class ShellFindingsTest {
           shown);
     }
     String moved = shell("cd bar-0; findings > /dev/null; cd /foo-0; findings");
-    assertTrue(moved.startsWith("foo-0: ") && !moved.contains("bar-0"), moved);
+    assertEquals(shell("findings > /dev/null; cd foo-0; findings"), moved);
   }
 }

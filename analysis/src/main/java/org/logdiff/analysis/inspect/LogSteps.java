@@ -135,7 +135,12 @@ public final class LogSteps {
 
   /** The first entry that is as late as a time, in the order of offsets. */
   public Optional<LogEntry> fromTime(long ms) {
-    Selection all = wanted(Long.MIN_VALUE, Long.MAX_VALUE, false, Set.of(), Optional.empty());
+    return fromTime(ms, Long.MIN_VALUE);
+  }
+
+  /** The same from an offset on. */
+  public Optional<LogEntry> fromTime(long ms, long offset) {
+    Selection all = wanted(offset, Long.MAX_VALUE, false, Set.of(), Optional.empty());
     Selection late =
         new Selection(
             all.firstOffset(),

@@ -39,9 +39,9 @@ public record Prompt(
 
   /** The options that show another view of the same answer. */
   private static final List<String> VIEWS =
-      List.of("--plan", "--verbose", "--by-partition", "--keys -");
+      List.of("--plan", "--verbose", "--by-partition", "--keys -", "--deleted-keys FILE");
 
-  private static final String OPTION = "--?[a-z][a-z-]*+(?: -(?!\\S))?";
+  private static final String OPTION = "--?[a-z][a-z-]*+(?: -(?!\\S)| FILE\\b)?";
 
   /** Quoted text is matched only to be skipped: it is a key, a name, or a hint for the shell. */
   private static final Pattern HINT =
@@ -71,6 +71,9 @@ public record Prompt(
       return hint.group();
     }
     String command = words == null || words.equals("compare") ? COMPARISON : words;
+    if (command.equals("start") && options.isEmpty() && !running.get(0).equals(command)) {
+      return quoted("cd BROKER; start"); // it answers for the broker of the current place
+    }
     return commands.contains(command.split(" ", 2)[0]) ? quoted(command + options) : hint.group();
   }
 

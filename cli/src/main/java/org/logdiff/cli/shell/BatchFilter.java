@@ -25,6 +25,7 @@ record BatchFilter(
     List<String> kinds,
     boolean isOnlyDiffering) {
   static final List<String> KINDS = List.of("data", "marker", "commit", "abort", "empty");
+  static final List<String> KINDS_OF_MARKERS = List.of("marker", "commit", "abort");
 
   /** The offsets that the pages of the list can reach. */
   OffsetSpan span() {

@@ -56,7 +56,7 @@ abstract class BatchesCommand extends SessionCommand {
       names = "--kind",
       paramLabel = "KIND",
       split = ",",
-      description = "Only these: data, marker, commit, abort, empty.")
+      description = "Only these: marker, commit, abort; for 'batches' also data, empty.")
   private List<String> kinds = new ArrayList<>();
 
   @Option(
@@ -118,6 +118,9 @@ abstract class BatchesCommand extends SessionCommand {
     boolean isFirstPage =
         window.offsets().first() <= Math.max(0, filter.span().first())
             && earlier.filter(page -> page.form() == form).isEmpty();
+    if (isPage && count == null && form != Form.JSON) {
+      most = lists.fitting(window, most, form, isBack);
+    }
     if (isBack && isPage) {
       window = lists.lastOf(window, most);
     }
@@ -133,7 +136,9 @@ abstract class BatchesCommand extends SessionCommand {
     } else if (isPage && shown.isPresent()) {
       remark(
           isBack
-              ? "Repeat the command for the previous page, or leave out --back for the next."
+              ? (lists.isFull() && lists.hasRows(shown.get().preceding())
+                  ? "Repeat the command for the previous page, or leave out --back for the next."
+                  : "The list begins here. Leave out --back for the next page.")
               : lists.isFull()
                   ? "Repeat the command for the next page"
                       + (isFirstPage ? "." : ", or add --back for the previous one.")
@@ -168,8 +173,9 @@ abstract class BatchesCommand extends SessionCommand {
   }
 
   private String kind(String typed) {
-    return NearMiss.exactly(typed, BatchFilter.KINDS)
-        .orElseThrow(() -> problem("--kind: " + NearMiss.refusal(typed, BatchFilter.KINDS)));
+    List<String> known = isOfMarkers ? BatchFilter.KINDS_OF_MARKERS : BatchFilter.KINDS;
+    return NearMiss.exactly(typed, known)
+        .orElseThrow(() -> problem("--kind: " + NearMiss.refusal(typed, known)));
   }
 
   private int most(Form form, int replicas) {

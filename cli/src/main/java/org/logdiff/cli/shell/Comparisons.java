@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.assess.AffectedTransaction;
@@ -23,7 +25,11 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.format.TopicPartition;
 
-/** What comparing the session's replicas has given, compared when it is first needed. */
+/**
+ * What comparing the session's replicas has given, compared when it is first needed. One comparison
+ * numbers the findings. A command that browses a partition outside of it compares that partition
+ * aside, which is quick, and gives no numbers.
+ */
 final class Comparisons {
   private static final long MEMORY_BYTES = 512L << 20;
   private static final int LISTED_FINDINGS = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
@@ -34,8 +40,22 @@ final class Comparisons {
     this.session = session;
   }
 
-  /** A finding, by the number under which the shell lists it. */
+  /** A result, and how it was made. */
+  record Compared(ReportRecipe recipe, Result<ComparisonReport> result) {
+    Optional<PartitionReport> reportOf(String partition) {
+      return result.report().partitions().stream()
+          .filter(compared -> compared.partition().equals(partition))
+          .findFirst();
+    }
+  }
+
+  /** A finding, by the number under which the shell lists it; 0 if it has none. */
   record Numbered(int number, String partition, Finding finding) {
+    /** Begins a sentence about the finding. */
+    String label() {
+      return number == 0 ? "Finding: " : "Finding " + number + ": ";
+    }
+
     /** Another finding of the same loss, which shares the number. */
     Numbered with(Finding other) {
       return new Numbered(number, partition, other);
@@ -55,38 +75,89 @@ final class Comparisons {
   }
 
   /**
-   * The last comparison; if there was none, one of the partition chosen, or of all.
+   * Makes the comparison that numbers the findings, unless there is one for the current place. If
+   * that is a {@code diff} of only some partitions, it says so.
    *
    * @throws NotHere if there are not two brokers to compare
    */
-  Result<ComparisonReport> result() throws NotHere {
+  Comparisons numbering() throws NotHere {
+    Optional<String> only =
+        session
+            .openedOn()
+            .filter(opened -> session.position().partition().equals(Optional.of(opened)))
+            .map(TopicPartition::toString);
     if (session.result().isEmpty()) {
-      compare(session.position().partition().map(p -> List.of(p.toString())).orElse(List.of()));
+      session.rememberImplied(compare(only.stream().toList()));
+    } else if (!session.isComparisonImplied() && leavesOutPartitions()) {
+      List<PartitionReport> compared = result().report().partitions();
+      advise(
+          "The findings and their numbers are those of the last diff, which compared only %s. 'cd /; diff' compares all partitions."
+              .formatted(
+                  compared.size() == 1
+                      ? compared.get(0).partition()
+                      : compared.size() + " partitions"));
+    } else if (only.isEmpty() && leavesOutPartitions()) {
+      session.rememberImplied(compare(List.of()));
+      advise(
+          "You have left %s, so all partitions are compared now, and the findings have new numbers."
+              .formatted(session.openedOn().orElseThrow()));
     }
+    return this;
+  }
+
+  private void advise(String sentence) {
+    session.console().out().flush();
+    session.console().advise(sentence);
+  }
+
+  private boolean leavesOutPartitions() {
+    ComparisonRequest request = session.recipe().orElseThrow().request();
+    if (request.partitions().isEmpty()
+        && request.topicGlobs().isEmpty()
+        && request.excludedTopicGlobs().isEmpty()
+        && request.directories().equals(session.holdings().paths())) {
+      return false;
+    }
+    Set<String> compared =
+        result().report().partitions().stream()
+            .map(PartitionReport::partition)
+            .collect(Collectors.toSet());
+    return !session.holdings().partitions().stream()
+        .map(TopicPartition::toString)
+        .allMatch(compared::contains);
+  }
+
+  /** That of {@link #numbering}. */
+  Result<ComparisonReport> result() {
     return session.result().orElseThrow();
   }
 
-  /** The report of a partition. Compares it first, unless the last comparison has done so. */
-  Optional<PartitionReport> reportOf(String partition) throws NotHere {
-    if (lastReportOf(partition).isEmpty()) {
-      compare(List.of(partition));
+  /** The comparison for browsing the current partition. It is made first if there is none. */
+  Compared of(String partition) throws NotHere {
+    Optional<Compared> known = session.comparisonOf(partition);
+    if (known.isPresent()) {
+      return known.get();
     }
-    return lastReportOf(partition);
+    Compared made = compare(List.of(partition));
+    if (session.result().isEmpty()
+        && session.openedOn().map(TopicPartition::toString).equals(Optional.of(partition))) {
+      session.rememberImplied(made);
+    } else {
+      session.keepAside(made);
+    }
+    return made;
   }
 
-  private Optional<PartitionReport> lastReportOf(String partition) {
-    return session.report().stream()
-        .flatMap(report -> report.partitions().stream())
-        .filter(compared -> compared.partition().equals(partition))
-        .findFirst();
-  }
-
-  /** The findings in {@link #reportOf}. */
+  /** The findings of a partition in {@link #of}. */
   List<Numbered> findingsOf(String partition) throws NotHere {
-    if (reportOf(partition).isEmpty()) {
-      return List.of();
-    }
-    return session.numbered().stream().filter(each -> each.partition().equals(partition)).toList();
+    Result<ComparisonReport> compared = of(partition).result();
+    Stream<Numbered> all =
+        session.numbers(partition)
+            ? session.numbered().stream()
+            : new ComparisonSummary(compared)
+                .numbered()
+                .map(placed -> new Numbered(0, placed.partition(), placed.finding()));
+    return all.filter(each -> each.partition().equals(partition)).toList();
   }
 
   /**
@@ -113,7 +184,7 @@ final class Comparisons {
 
   /** The last comparison with its recipe. It is repeated if a file needs other details of it. */
   Map.Entry<ReportRecipe, Result<ComparisonReport>> detailed(
-      boolean hasValues, boolean isDrawn, boolean listsEachKey, Set<String> chosen) throws NotHere {
+      boolean hasValues, boolean isDrawn, boolean listsEachKey, Set<String> chosen) {
     Result<ComparisonReport> last = result();
     ReportRecipe recipe = session.recipe().orElseThrow();
     ComparisonRequest old = recipe.request();
@@ -151,7 +222,7 @@ final class Comparisons {
     return Map.entry(other, run(other));
   }
 
-  private void compare(List<String> partitions) throws NotHere {
+  private Compared compare(List<String> partitions) throws NotHere {
     if (session.holdings().brokers().size() < 2) {
       throw new NotHere(
           "only one broker's directories were given; a comparison needs at least two");
@@ -176,7 +247,7 @@ final class Comparisons {
       options.add("--show-values");
     }
     ReportRecipe recipe = new ReportRecipe(request, false, Set.of(), options);
-    session.rememberImplied(recipe, run(recipe));
+    return new Compared(recipe, run(recipe));
   }
 
   private Result<ComparisonReport> run(ReportRecipe recipe) {
@@ -208,13 +279,7 @@ final class Comparisons {
           .filter(each -> AffectedTransaction.of(each.finding()).isPresent())
           .limit(FindingGroup.FEW)
           .forEach(
-              each ->
-                  session.say(
-                      "Finding "
-                          + each.number()
-                          + ": "
-                          + FindingCertainty.summaryOf(each.finding())
-                          + "."));
+              each -> session.say(each.label() + FindingCertainty.summaryOf(each.finding()) + "."));
     }
   }
 

@@ -88,7 +88,7 @@ final class ExportCommand extends SessionCommand {
       return complain("the incident document is JSON; give a name such as incident.json");
     }
     boolean isEvidence = !isPage && !isSummary && !isIncident;
-    Comparisons comparisons = new Comparisons(session());
+    Comparisons comparisons = new Comparisons(session()).numbering();
     Set<String> fingerprints = new LinkedHashSet<>();
     for (String word : chosen) {
       comparisons.meantBy(word).forEach(each -> fingerprints.add(each.finding().fingerprint()));
@@ -213,6 +213,9 @@ final class ExportCommand extends SessionCommand {
                     Phrases.count(findings, "finding", "findings"),
                     Phrases.count(notes, "note", "notes"),
                     data));
+    if (isEvidence && !file.toLowerCase(Locale.ROOT).endsWith(".json")) {
+      session().say("The file is the JSON evidence. FILE.html gets a page, and FILE.md a summary.");
+    }
     if (isEvidence && findings > MANY_FINDINGS) {
       session().say("For a ticket, 'export --incident FILE' writes a much smaller document.");
     }

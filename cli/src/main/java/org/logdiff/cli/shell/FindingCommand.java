@@ -32,7 +32,7 @@ final class FindingCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    List<Comparisons.Numbered> meant = new Comparisons(session()).meantBy(which);
+    List<Comparisons.Numbered> meant = new Comparisons(session()).numbering().meantBy(which);
     if (meant.size() > 1) {
       throw new NotHere(meant.size() + " findings have the id " + which + "; give a number");
     }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists what is wrong. Begin here.",
       "Gives the verdict of the last diff, and numbers its findings by cause. If no diff has run,"
-          + " it compares the current partition, or all of them. The current partition comes first."
+          + " it compares all partitions, or the one in which the shell was started. The current partition comes first."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "findings [WORD...] [--all] [--json]")
@@ -77,11 +77,8 @@ final class FindingsCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    Comparisons comparisons = new Comparisons(session());
+    Comparisons comparisons = new Comparisons(session()).numbering();
     Optional<String> current = session().position().partition().map(TopicPartition::toString);
-    if (current.isPresent() && session().isComparisonImplied()) {
-      comparisons.reportOf(current.get());
-    }
     if (json.isGiven()) {
       return printJson(comparisons);
     }
@@ -137,7 +134,7 @@ final class FindingsCommand extends ShowingCommand {
   }
 
   /** An empty list does not mean that all is well, so standard error then has the verdict. */
-  private int printJson(Comparisons comparisons) throws NotHere, IOException {
+  private int printJson(Comparisons comparisons) throws IOException {
     Result<ComparisonReport> result =
         comparisons.detailed(session().settings().showsValues(), false, true, Set.of()).getValue();
     JsonRows lines = new JsonRows(session());

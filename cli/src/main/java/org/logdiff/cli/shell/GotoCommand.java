@@ -127,8 +127,13 @@ final class GotoCommand extends ShowingCommand {
     } catch (TypeConversionException e) {
       throw problem(e.getMessage());
     }
+    long logStart =
+        session().replicas().stream()
+            .mapToLong(replica -> replica.storedLogStart().orElse(Long.MIN_VALUE))
+            .min()
+            .orElseThrow();
     return steps.go(
-        steps.nearest(false, log -> log.fromTime(moment.toEpochMilli())),
+        steps.nearest(false, log -> log.fromTime(moment.toEpochMilli(), logStart)),
         "no record here is at or after " + moment);
   }
 

@@ -21,7 +21,11 @@ record JsonRows(Session session) {
       @BrokerName String replica,
       @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, String> control) {}
 
-  record OfFinding(String type, int number, String partition, @JsonUnwrapped FindingJson finding) {}
+  record OfFinding(
+      String type,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer number,
+      String partition,
+      @JsonUnwrapped FindingJson finding) {}
 
   void item(String replica, Item item) throws IOException {
     write(
@@ -38,10 +42,10 @@ record JsonRows(Session session) {
     write(
         new OfFinding(
             "finding",
-            each.number(),
+            each.number() == 0 ? null : each.number(),
             each.partition(),
             FindingJson.of(each.finding(), session.settings().keys())),
-        session.comparedNames());
+        session.comparedNames(each.partition()));
   }
 
   private void write(Object line, BrokerNames names) throws IOException {

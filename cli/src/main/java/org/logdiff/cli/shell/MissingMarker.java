@@ -44,12 +44,10 @@ record MissingMarker(OffsetRange offsets, String replica, Supplier<Comparisons.N
     return all;
   }
 
-  /** The finding's number and summary. */
+  /** The finding's label and summary. */
   String sentence() {
     Comparisons.Numbered numbered = found.get();
-    return "Finding "
-        + numbered.number()
-        + ": "
+    return numbered.label()
         + FindingCertainty.summaryOf(numbered.finding())
         + OutcomeWords.decision(numbered.finding())
         + ".";

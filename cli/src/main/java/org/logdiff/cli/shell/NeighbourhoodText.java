@@ -37,7 +37,7 @@ final class NeighbourhoodText {
   /** From this width on, each time has its date. */
   private static final int WIDE_COLUMNS = 120;
 
-  private static final int SECOND_LINE_INDENT = 6;
+  static final int SECOND_LINE_INDENT = 6;
   private static final int LINES_OF_A_RECORD = 2;
   private static final int LINES_OF_CURRENT_RECORD = 6;
 
@@ -115,7 +115,12 @@ final class NeighbourhoodText {
 
   /** Explains those of the marks that stand for no word. */
   static Optional<String> legend(Set<Character> marks) {
-    return Stream.of("_ is absent", "X differs", "? is unreadable", ". is outside the log")
+    return Stream.of(
+            "_ is absent",
+            "X differs",
+            "? is unreadable",
+            ". is outside the log",
+            "* begins below the log start offset")
         .filter(entry -> marks.contains(entry.charAt(0)))
         .reduce((one, other) -> one + ", " + other)
         .map(all -> "Legend: " + all + ".");

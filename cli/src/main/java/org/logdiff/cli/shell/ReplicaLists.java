@@ -125,6 +125,41 @@ final class ReplicaLists {
         count);
   }
 
+  /** Whether a window has a row, which is sought from its end. */
+  boolean hasRows(Window window) {
+    return source.rows(lastOf(window, 1)).next() != null;
+  }
+
+  /**
+   * How many rows fit into the lines of {@code count} plain rows, since a lost marker has a
+   * sentence too.
+   */
+  int fitting(Window window, int count, Form form, boolean isFromEnd) throws IOException {
+    if (missing.isEmpty()) {
+      return count;
+    }
+    int linesOfRow = form == Form.LONG ? logs.size() : 1;
+    List<Long> heights = new ArrayList<>();
+    ListedRows ahead = source.rows(isFromEnd ? lastOf(window, count) : window);
+    AlignedBatches.Row row;
+    while (heights.size() < count && (row = ahead.next()) != null) {
+      StringBuilder text = new StringBuilder();
+      Page measured = new Page(text, session.paint(), session.console().printable());
+      for (MissingMarker marker : missingAt(row)) {
+        measured.paragraph(NeighbourhoodText.SECOND_LINE_INDENT, marker.sentence());
+      }
+      heights.add(isFromEnd ? 0 : heights.size(), linesOfRow + text.toString().lines().count());
+    }
+    long free = (long) count * linesOfRow;
+    for (int i = 0; i < heights.size(); i++) {
+      free -= heights.get(i);
+      if (free < 0) {
+        return Math.max(1, i);
+      }
+    }
+    return count;
+  }
+
   /** Prints the first rows of a window, and returns the exit status. */
   int print(Window window, int count, Form form) throws IOException {
     open(window, count);
@@ -313,6 +348,7 @@ final class ReplicaLists {
       do {
         List<String> cells = cells(row);
         cells.forEach(cell -> marks.add(cell.charAt(0)));
+        cells.stream().filter(cell -> cell.endsWith("*")).forEach(any -> marks.add('*'));
         lines.apply(row, cells).forEach(line -> table.add(line.toArray(String[]::new)));
         lost.addAll(missingAt(row));
         row = next();
@@ -363,7 +399,9 @@ final class ReplicaLists {
     for (int i = 0; i < logs.size(); i++) {
       cells.add(
           row.batches().containsKey(i)
-              ? (isSame ? "" : "X ") + content(row.batches().get(i))
+              ? (isSame ? "" : "X ")
+                  + content(row.batches().get(i))
+                  + (row.offsets().first() < places.get(i).storedLogStart().orElse(0) ? "*" : "")
               : losers.contains(names.get(i)) ? "MISSING" : word(cellWithoutBatch(row, i), row));
     }
     return cells;

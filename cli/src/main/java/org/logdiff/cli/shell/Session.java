@@ -26,6 +26,7 @@ import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
 /** What the shell remembers between commands. */
@@ -64,6 +65,8 @@ final class Session {
   private boolean showsFindings;
   private boolean followsFindings;
   private boolean isComparisonImplied;
+  private final Optional<TopicPartition> openedOn;
+  private Optional<Comparisons.Compared> aside = Optional.empty();
 
   Session(Console console, Holdings holdings, Settings settings, Position start) {
     view = console.view();
@@ -74,6 +77,7 @@ final class Session {
     this.places = new Places(view, holdings);
     this.record = new SessionRecord(holdings);
     this.position = start;
+    openedOn = start.partition();
   }
 
   Console console() {
@@ -191,6 +195,11 @@ final class Session {
     return recipe.orElseThrow().request().brokerNames();
   }
 
+  /** The names of the brokers in the findings of a partition. */
+  BrokerNames comparedNames(String partition) {
+    return numbers(partition) ? comparedNames() : holdings.names();
+  }
+
   Paint paint() {
     return console.paint(settings.color());
   }
@@ -238,16 +247,43 @@ final class Session {
     recipe = Optional.of(made);
     comparedInputs = console.printable().inputs();
     numbered = null;
+    aside = Optional.empty();
     isComparisonImplied = false;
     wereValuesAskedFor = made.request().exhibitBytes() && !settings.showsValues();
     result = Optional.of(compared);
   }
 
   /** The same for a comparison that the shell has made without being asked. */
-  void rememberImplied(ReportRecipe made, Result<ComparisonReport> compared) {
-    remember(made, compared);
+  void rememberImplied(Comparisons.Compared compared) {
+    remember(compared.recipe(), compared.result());
     isComparisonImplied = true;
     comparedInputs = ownInputs;
+  }
+
+  /** The partition in which the shell was started. */
+  Optional<TopicPartition> openedOn() {
+    return openedOn;
+  }
+
+  /** Keeps a comparison that serves only for browsing. It does not count as the last comparison. */
+  void keepAside(Comparisons.Compared compared) {
+    aside = Optional.of(compared);
+  }
+
+  /** Whether the last comparison has the partition, so that its findings have numbers. */
+  boolean numbers(String partition) {
+    return last().flatMap(compared -> compared.reportOf(partition)).isPresent();
+  }
+
+  /** The last comparison if it has the partition, or else the one aside if that has it. */
+  Optional<Comparisons.Compared> comparisonOf(String partition) {
+    return numbers(partition)
+        ? last()
+        : aside.filter(compared -> compared.reportOf(partition).isPresent());
+  }
+
+  private Optional<Comparisons.Compared> last() {
+    return result.map(compared -> new Comparisons.Compared(recipe.orElseThrow(), compared));
   }
 
   boolean isComparisonImplied() {

@@ -79,12 +79,7 @@ final class TransactionText {
                 transaction.data().map(Phrases::offsets).orElse("no replica has any of its data")));
     for (Comparisons.Numbered each : findings) {
       page.paragraph(
-          0,
-          "Finding "
-              + each.number()
-              + ": "
-              + Times.readableIn(FindingCertainty.summaryOf(each.finding()))
-              + ".");
+          0, each.label() + Times.readableIn(FindingCertainty.summaryOf(each.finding())) + ".");
     }
     for (AffectedTransaction each : affected) {
       page.paragraph(0, OutcomeWords.of("This transaction", each));
@@ -137,7 +132,7 @@ final class TransactionText {
   }
 
   private boolean mayBeSeveral() {
-    return session.report().stream()
+    return session.comparisonOf(partition.toString()).map(each -> each.result().report()).stream()
         .flatMap(report -> report.partitions().stream())
         .filter(compared -> compared.partition().equals(partition.toString()))
         .flatMap(compared -> compared.transactions().listed().stream())

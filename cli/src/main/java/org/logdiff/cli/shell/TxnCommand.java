@@ -136,7 +136,8 @@ final class TxnCommand extends ShowingCommand {
             cited ->
                 transactionalAt(
                     cited,
-                    Optional.ofNullable(finding.replica()).map(session().comparedNames()::stored))
+                    Optional.ofNullable(finding.replica())
+                        .map(session().comparedNames(partition.toString())::stored))
                     .stream())
         .filter(batch -> !isLoss || !batch.isControl())
         .filter(

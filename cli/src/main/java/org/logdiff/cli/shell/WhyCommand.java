@@ -64,10 +64,7 @@ final class WhyCommand extends ShowingCommand {
     }
     if (session().holdings().ofPartition(replicas.get(0).partition()).size() > 1) {
       String partition = replicas.get(0).partition().toString();
-      text.findings(
-          asked,
-          new Comparisons(session())
-              .about(partition, asked).stream().map(WhyCommand::numbered).toList());
+      text.findings(asked, new Comparisons(session()).about(partition, asked));
     }
     return status;
   }
@@ -82,16 +79,18 @@ final class WhyCommand extends ShowingCommand {
     }
     Set<Path> directories =
         replicas.stream().map(HeldReplica::directory).collect(Collectors.toSet());
+    String partition = replicas.get(0).partition().toString();
+    Comparisons.Compared compared = new Comparisons(session()).of(partition);
     Optional<PartitionReport> report =
-        new Comparisons(session())
-            .reportOf(replicas.get(0).partition().toString())
+        compared
+            .reportOf(partition)
             .filter(
                 each ->
                     each.replicas().stream()
                         .map(ReplicaSummary::directory)
                         .collect(Collectors.toSet())
                         .equals(directories));
-    ComparisonRequest request = session().recipe().orElseThrow().request();
+    ComparisonRequest request = compared.recipe().request();
     CleanerTables tables =
         new CleanerTables(
             session().view(), request.directories(), request.brokerNames(), request.config());
@@ -112,10 +111,6 @@ final class WhyCommand extends ShowingCommand {
                     session().console(), replicas.stream().map(HeldReplica::directory).toList())
                 .at(rows.offsets().orElseThrow())));
     return true;
-  }
-
-  private static WhyText.Numbered numbered(Comparisons.Numbered found) {
-    return new WhyText.Numbered(found.number(), found.finding());
   }
 
   private CleaningReport replay(HeldReplica replica, long asked) throws IOException {

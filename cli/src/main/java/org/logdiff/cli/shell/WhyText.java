@@ -2,9 +2,9 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.cleaner.CleaningReport;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.clean.ExplanationSection;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -25,9 +25,6 @@ public final class WhyText {
     this.page = new Page(out, paint, printable);
   }
 
-  /** A finding and the number that it has in the shell. */
-  public record Numbered(int number, Finding finding) {}
-
   /** The decisions of all cleaners, side by side. */
   public void table(CleanerGrid grid) throws IOException {
     new CleanerGridText(page, grid).render();
@@ -45,20 +42,21 @@ public final class WhyText {
   }
 
   /** What the comparison found about it. */
-  public void findings(long offset, List<Numbered> findings) throws IOException {
+  void findings(long offset, List<Comparisons.Numbered> findings) throws IOException {
     page.blank();
     page.heading(0, Style.STRONG, "The comparison");
     if (findings.isEmpty()) {
       page.paragraph(2, "found nothing about offset " + offset + ".");
     }
     // A lost tombstone can have been at any of thousands of offsets.
-    List<Numbered> naming =
+    List<Comparisons.Numbered> naming =
         findings.stream().filter(each -> Comparisons.names(each.finding(), offset)).toList();
-    List<Numbered> listed = naming.isEmpty() ? findings.stream().limit(FEW).toList() : naming;
-    for (Numbered numbered : listed) {
+    List<Comparisons.Numbered> listed =
+        naming.isEmpty() ? findings.stream().limit(FEW).toList() : naming;
+    for (Comparisons.Numbered numbered : listed) {
       page.item(
           2,
-          "finding " + numbered.number() + ": ",
+          numbered.label().toLowerCase(Locale.ROOT),
           FindingSection.title(numbered.finding())
               + ": "
               + FindingCertainty.summaryOf(numbered.finding()));

@@ -329,11 +329,11 @@ class BrowsingTest {
   void markersShowsTheMarkerThatNoReplicaHasAnyMore() {
     String out = Sessions.run("lost-commit-marker-tv2-killed", "cd foo-0", "markers").out();
     assertTrue(
-        out.matches("(?s).*\\d +_ +MISSING +_\\s+Finding 1: .*COMMIT.*ABORT +ABORT +ABORT.*"), out);
+        out.matches("(?s).*\\d +_ +MISSING +_\\s+Finding: .*COMMIT.*ABORT +ABORT +ABORT.*"), out);
     assertTrue(
         Sessions.run("lost-commit-marker-tv2-killed", "cd kafka2/foo-0", "markers")
             .out()
-            .contains("Finding 1: "));
+            .contains("Finding: "));
   }
 
   @Test

@@ -61,7 +61,8 @@ class ListsTest {
 
   @Test
   void aLostMarkerIsTheLineOfItsFinding() throws IOException {
-    List<ObjectNode> lost = ofType(lines(out(LOST_ABORT, "markers --json")), "finding");
+    List<ObjectNode> lost =
+        ofType(lines(out(LOST_ABORT, "findings > /dev/null; markers --json")), "finding");
     assertEquals(1, lost.size());
     assertEquals(lines(out(LOST_ABORT, "findings --json lost-abort-marker")), lost);
     assertEquals("kafka2", lost.get(0).get("replica").asText());

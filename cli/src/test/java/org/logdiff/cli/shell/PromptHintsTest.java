@@ -107,11 +107,26 @@ class PromptHintsTest {
   }
 
   @Test
+  void theListOfDeletedKeysIsOfferedAsACommand() {
+    Prompt prompt =
+        new Prompt(List.of("diff"), List.of("diff"), any -> true, List.of(), (any, named) -> true);
+    assertEquals(
+        "It has 5 keys ('diff --deleted-keys FILE').",
+        new Printable(true).at(prompt).spelled("It has 5 keys (--deleted-keys FILE)."));
+  }
+
+  @Test
+  void anUnknownOptionIsNotSoughtAmongTheCommandsOfTheCommandLine() {
+    String said = Sessions.run(LOST_ABORT, "findings --kind foo").err();
+    assertTrue(said.contains("Unknown option: '--kind'") && !said.contains("inspect"), said);
+  }
+
+  @Test
   void aKeyIsNotTakenForAHint() {
     Prompt prompt =
         new Prompt(List.of("start"), List.of("ls"), any -> false, List.of(), (any, named) -> false);
     assertEquals(
-        "The broker's key is \"a\\\" logdiff start -k\". Run 'start', or logdiff start on the broker.",
+        "The broker's key is \"a\\\" logdiff start -k\". Run 'cd BROKER; start', or logdiff start on the broker.",
         new Printable(true)
             .at(prompt)
             .spelled(

@@ -101,7 +101,7 @@ class ShellInTerminalIT {
       assertNotEquals(first, shown(tmux, "batches 2 --long"));
       assertEquals(
           first.replaceFirst("Repeat.*", ""),
-          shown(tmux, "batches 2 --long --back").replaceFirst("Repeat.*", ""));
+          shown(tmux, "batches 2 --long --back").replaceFirst("The list begins here.*", ""));
     }
   }
 
@@ -111,6 +111,16 @@ class ShellInTerminalIT {
       tmux.type("clear; cd foo-0; batches");
       tmux.press("foo-0>", "Enter");
       assertTrue(tmux.screen().contains("for the next page"), tmux.screen());
+    }
+  }
+
+  @Test
+  void aPageOfMarkersLeavesRoomForTheSentenceOfALostOne() throws IOException {
+    try (Tmux tmux = shell("lost-commit-marker-tv2-killed", 80, 9, "")) {
+      tmux.type("clear; cd foo-0; markers");
+      tmux.press("foo-0>", "Enter");
+      String screen = tmux.screen();
+      assertTrue(screen.contains("MISSING") && screen.contains("for the next page"), screen);
     }
   }
 

@@ -106,6 +106,29 @@ class WholeAnswersTest {
   }
 
   @Test
+  void theFirstPageOffersNoPreviousOne() {
+    says(run("batches 2; batches 2; batches 2 --back"), "The list begins here.");
+    says(run("batches 2; batches 2; batches 2; batches 2 --back"), "for the previous page, or");
+  }
+
+  @Test
+  void batchesBelowTheLogStartAreMarkedAndNoTimeLeadsThere() throws IOException {
+    for (String broker : List.of("kafka1", "kafka2")) {
+      Files.writeString(
+          cluster.resolve(broker + "/log-start-offset-checkpoint"), "0\n1\nfoo 0 2\n");
+    }
+    String table = run("batches 2");
+    assertTrue(
+        table.matches("(?s).*0-2 +2 records\\* +3 records\\*[^*]*\\* begins below.*"), table);
+    says(run("goto 1970-01-01 00:00:00"), "> 2 ");
+  }
+
+  @Test
+  void anExportSaysWhichFormatAnUnknownEndingGets() {
+    says(run("export " + output.resolve("x.foo")), "The file is the JSON evidence.");
+  }
+
+  @Test
   void inspectMarksTheRecordsBelowTheLogStart() throws IOException {
     assertFalse(run("cd kafka2; inspect --limit 6").contains("log start"));
     Files.writeString(cluster.resolve("kafka2/log-start-offset-checkpoint"), "0\n1\nfoo 0 4\n");
@@ -148,6 +171,7 @@ class WholeAnswersTest {
   void markersAreChosenByTypeAndProducer() {
     String aborts = Sessions.run(LOST_ABORT, "cd foo-0; markers --kind abort --differing").out();
     assertTrue(aborts.contains("MISSING") && !aborts.contains("COMMIT"), aborts);
+    assertEquals(2, Sessions.run(LOST_ABORT, "cd foo-0; markers --kind data").status());
     String commits = Sessions.run(LOST_ABORT, "cd foo-0; markers --kind COMMIT").out();
     assertTrue(commits.contains("COMMIT") && !commits.contains("MISSING"), commits);
     says(

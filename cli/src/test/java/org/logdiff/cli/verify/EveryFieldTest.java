@@ -106,7 +106,13 @@ class EveryFieldTest {
     if (options.equals("shell")) {
       words.addAll(
           List.of(
-              "shell", "-c", "cd foo-0; finding 1; next; mark m; note n", "-c", "export " + file));
+              "shell",
+              "-p",
+              "foo-0",
+              "-c",
+              "finding 1; next; mark m; note n",
+              "-c",
+              "export " + file));
     } else {
       words.addAll(List.of(options.split(" ")));
       words.addAll(List.of("-p", "foo-0", "--json", file.toString()));
