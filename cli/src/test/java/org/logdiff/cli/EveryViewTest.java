@@ -560,6 +560,30 @@ class EveryViewTest {
     assertTrue(few.lines().count() <= 24 && !few.contains("--by-partition"), few);
   }
 
+  @Test
+  void theCertaintyPromisesNoQuestionThatThePlanMayLack() throws IOException {
+    SamplePartition partition =
+        SamplePartition.of(Samples.named(OldCluster.PROBABLE_TOMBSTONE), "foo-0");
+    for (String view :
+        List.of(
+            partition.run("compare", "--report=-"),
+            partition.run("compare", "--markdown=-"),
+            partition.run("shell", "-c", "finding 1"))) {
+      assertHas(view, "How sure: the files fit more than one cause");
+    }
+  }
+
+  @Test
+  void provenTombstonesBesideProbableOnesAreNamedWithTheirPartition(@TempDir Path folder)
+      throws IOException {
+    OldCluster cluster =
+        new OldCluster(folder)
+            .with("lost-tombstone-tv2-killed-cleaned", "invoices", 1)
+            .with(OldCluster.PROBABLE_TOMBSTONE, "stock", 3);
+
+    OldCluster.assertSays(cluster.screen("--plan"), "missed 1 tombstone in invoices-0.");
+  }
+
   /** In each sample, broker 2's cleaner has removed the values that the other brokers serve. */
   @ParameterizedTest
   @CsvSource({
@@ -594,7 +618,7 @@ class EveryViewTest {
     SamplePartition partition =
         SamplePartition.of(Samples.named("lost-abort-marker-read-tv2-killed"), "foo-0");
     String led =
-        "has led since its outage, first at "
+        "was the leader after its outage, first at "
             + Times.readableIn(
                 partition
                     .json("compare", "--incident=-")
@@ -608,7 +632,7 @@ class EveryViewTest {
     assertFalse(
         SamplePartition.of(Samples.named("marker-gone-before-catch-up"), "foo-0")
             .run("compare")
-            .contains("has led"));
+            .contains("was the leader"));
   }
 
   /** With offset 2 below the log start, the hidden tombstone has nothing left to delete. */

@@ -116,6 +116,21 @@ class WholeBrokerPlanTest {
   }
 
   @Test
+  void theScreenSaysWhyThePlanNamesOtherPartitions() throws IOException {
+    Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
+    OldCluster.assertSays(
+        printed(sample, "-p", "foo-0", "--plan"), "A start concerns the whole broker");
+  }
+
+  private static String printed(Sample sample, String... options) {
+    List<String> words = new ArrayList<>(List.of(sample.directory().toString()));
+    words.addAll(List.of(options));
+    TestConsole test = TestConsole.pipe();
+    assertEquals(1, Program.run(test.console, words.toArray(String[]::new)), test::err);
+    return test.out();
+  }
+
+  @Test
   void checkWithASelectionDoesTheSame() throws IOException {
     Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
     Path logDir = sample.broker("kafka2");

@@ -97,7 +97,7 @@ public record Hazard(
   }
 
   /** Whether its offsets are those that the next leader lacks, which may be another broker. */
-  boolean isOfElection() {
+  public boolean isOfElection() {
     return cause == Cause.ELECTS_SHORT_LOG || cause == Cause.ELECTS_DOUBTFUL_LOG;
   }
 

@@ -25,8 +25,8 @@ class OneSummaryTest {
       delimiter = '|',
       textBlock =
           """
-          lost-tombstone | consumers will see deleted keys again if broker 2 becomes the leader. Broker 2 has led since its outage, first at 2026-11-30 21:41:31 UTC. Wrong: broker 2 Correct: broker 1 and broker 3 Since: broker 2 was out of the ISR
-          lost-abort-marker-read-tv2-killed | aborted records if broker 2 becomes the leader. Wrong data has already been read. Broker 2 has led since its outage, first at 2026-12-25 01:25:17 UTC. Wrong: broker 2
+          lost-tombstone | consumers will see deleted keys again if broker 2 becomes the leader. Broker 2 was the leader after its outage, first at 2026-11-30 21:41:31 UTC. Wrong: broker 2 Correct: broker 1 and broker 3 Since: broker 2 was out of the ISR
+          lost-abort-marker-read-tv2-killed | aborted records if broker 2 becomes the leader. Wrong data has already been read. Broker 2 was the leader after its outage, first at 2026-12-25 01:25:17 UTC. Wrong: broker 2
           unclean-election | would destroy committed records. Has the only copy of some records: broker 1 In doubt: broker 2 and broker 3 Correct: not known
           """)
   void eachFormHasTheConsequenceAndTheStatesOfTheReplicas(String sample, String expected)

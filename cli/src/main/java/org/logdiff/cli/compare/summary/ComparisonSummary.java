@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ImpactRuns;
 import org.logdiff.analysis.plan.Result;
@@ -40,6 +41,10 @@ import org.logdiff.live.state.StateSummary;
 public final class ComparisonSummary {
   private static final int MOST_IMPACTS = 3;
 
+  private static final String OTHER_PARTITIONS =
+      "A start concerns the whole broker, so the plan also covers faults of other partitions."
+          + " The verdict and its certainty do not apply to those.";
+
   private final ComparisonReport report;
   private final List<PartitionReport> partitions;
   private final List<PartitionSummary> summaries;
@@ -48,6 +53,9 @@ public final class ComparisonSummary {
   private final Causes causes;
   private final ElectionLines elections;
   private final boolean isFetched;
+
+  /** Whether the simulated start of a broker has added steps for partitions outside the verdict. */
+  private final boolean plansForOthers;
 
   /** Whether the first line leaves it open which partition a sentence is about. */
   private final boolean namesPartitions;
@@ -59,6 +67,12 @@ public final class ComparisonSummary {
     isFetched =
         partitions.stream()
             .anyMatch(each -> result.partition(each.partition()).assessment().isFetched());
+    Set<String> compared =
+        partitions.stream().map(PartitionReport::partition).collect(Collectors.toSet());
+    plansForOthers =
+        !result.ofStarts().isEmpty()
+            && result.plan().assessments().stream()
+                .anyMatch(each -> !each.isLogDir() && !compared.contains(each.partition()));
     summaries =
         partitions.stream()
             .map(each -> new PartitionSummary(each, result.partition(each.partition())))
@@ -87,6 +101,7 @@ public final class ComparisonSummary {
     unwell = ample.unwell;
     elections = ample.elections;
     isFetched = ample.isFetched;
+    plansForOthers = ample.plansForOthers;
     namesPartitions = ample.namesPartitions;
     causes = ample.causes.in(room);
   }
@@ -214,6 +229,7 @@ public final class ComparisonSummary {
                     ? causes.losses()
                     : List.of(),
                 hasPast),
+            Optional.of(OTHER_PARTITIONS).filter(any -> plansForOthers && !causes.room().isTight()),
             known(),
             lagging())
         .flatMap(Optional::stream)

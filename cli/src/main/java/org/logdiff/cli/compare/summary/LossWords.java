@@ -140,11 +140,11 @@ public final class LossWords {
   /** A sentence that begins with the name of the replica. */
   static String led(Loss loss, long ms, String partitions) {
     return loss.replica()
-        + " has led"
+        + " was the leader"
         + partitions
         + (loss.firstLedMs().equals(Optional.of(ms))
-            ? " since its outage, first at "
-            : " since the loss, for example at ")
+            ? " after its outage, first at "
+            : " after the loss, for example at ")
         + Times.readable(ms)
         + ".";
   }

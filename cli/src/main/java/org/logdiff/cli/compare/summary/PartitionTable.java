@@ -1,20 +1,29 @@
 package org.logdiff.cli.compare.summary;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.RemovedValues;
 
-/** One line for each broken partition, the gravest first. The text and the page lay it out. */
+/**
+ * One line for each broken partition: first those that affect consumers now, and then the gravest.
+ * The text and the page lay it out.
+ */
 public record PartitionTable(List<Line> lines) {
   private static final String PROBABLE = "?";
 
@@ -41,8 +50,19 @@ public record PartitionTable(List<Line> lines) {
     return new PartitionTable(
         gravestFirst.stream()
             .filter(PartitionSummary::isBroken)
+            .sorted(Comparator.comparing(PartitionTable::rank))
             .map(PartitionTable::line)
             .toList());
+  }
+
+  /** Where consumers may be spared, the gravity alone decides the order. */
+  private static int rank(PartitionSummary partition) {
+    return Math.min(present(partition).ordinal(), Present.PERHAPS_AFFECTED.ordinal());
+  }
+
+  private static Present present(PartitionSummary partition) {
+    List<PlacedFinding> grave = partition.graveFindings();
+    return grave.isEmpty() ? Present.PERHAPS_AFFECTED : Present.of(grave);
   }
 
   public List<String> headings() {
@@ -76,27 +96,55 @@ public record PartitionTable(List<Line> lines) {
             .toList();
     return new Line(
         partition.name(),
-        wrong(partition.assessment(), losses),
+        wrong(partition.assessment(), losses, others),
         consumers(partition, losses),
         missing(losses),
         losses.isEmpty() && faults.isEmpty() ? List.of("not fully examined") : faults);
   }
 
-  private static String wrong(Assessment partition, List<PlacedFinding> losses) {
+  private static String wrong(
+      Assessment partition, List<PlacedFinding> losses, List<PlacedFinding> others) {
     if (losses.stream().anyMatch(each -> each.finding().replica() == null)) {
       return "all";
     }
-    List<String> names = new ArrayList<>(partition.names(ReplicaState.WRONG));
-    partition.names(ReplicaState.PROBABLY_WRONG).forEach(name -> names.add(name + PROBABLE));
-    if (names.isEmpty()) { // a replica that is only behind is not wrong yet
-      PlacedFinding.replicas(losses).forEach(name -> names.add(name + PROBABLE));
+    Map<String, String> marks = new LinkedHashMap<>();
+    partition.names(ReplicaState.WRONG).forEach(name -> marks.put(name, ""));
+    others.stream()
+        .map(PlacedFinding::finding)
+        .filter(PartitionTable::blamesFilesAtStart)
+        .forEach(
+            each -> marks.putIfAbsent(each.replica(), mark(each.severity() == Severity.ERROR)));
+    Stream.of(ReplicaState.PROBABLY_WRONG, ReplicaState.COPY_INCOMPLETE)
+        .flatMap(state -> partition.names(state).stream())
+        .forEach(name -> marks.putIfAbsent(name, PROBABLE));
+    if (marks.isEmpty()) { // a replica that is only behind is not wrong yet
+      PlacedFinding.replicas(losses).forEach(name -> marks.put(name, PROBABLE));
     }
-    return names.isEmpty() ? "unknown" : String.join(", ", names);
+    if (marks.isEmpty()) {
+      return "unknown";
+    }
+    boolean isUndecided =
+        others.stream()
+            .anyMatch(each -> FindingCertainty.of(each.finding()) == FindingCertainty.UNDECIDED);
+    return marks.entrySet().stream()
+            .map(each -> each.getKey() + each.getValue())
+            .collect(Collectors.joining(", "))
+        + ((isUndecided || partition.isContradictory())
+                && marks.size() < partition.replicas().size()
+            ? ", maybe others"
+            : "");
+  }
+
+  /** The start of a sound broker can be unsafe too, if it leads to the election of a short log. */
+  private static boolean blamesFilesAtStart(Finding finding) {
+    Hazard hazard = finding.detail().hazard();
+    return finding.replica() != null
+        && KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START
+        && (hazard == null || !hazard.isOfElection());
   }
 
   private static String consumers(PartitionSummary partition, List<PlacedFinding> losses) {
-    List<PlacedFinding> grave = partition.graveFindings();
-    return switch (grave.isEmpty() ? Present.PERHAPS_AFFECTED : Present.of(grave)) {
+    return switch (present(partition)) {
       case STUCK -> "stuck now";
       case AFFECTED -> "affected now";
       case PROBABLY_AFFECTED -> "affected now" + PROBABLE;

@@ -40,7 +40,7 @@ final class PastHarm {
         + LossWords.led(
             first,
             first.ledMs().orElseThrow(),
-            namesPartitions ? " " + Phrases.partitions(names) : "");
+            namesPartitions ? " of " + Phrases.partitions(names) : "");
   }
 
   /** The losses whose replicas have led since, and are not read now; the earliest first. */

@@ -110,16 +110,23 @@ public final class Causes {
     return !causes.isEmpty() && causes.get(0).urgency() != Cause.Urgency.INFO;
   }
 
-  /** Of the most urgent cause and of any timeout, with a space before it; empty without any. */
+  /**
+   * Of the most urgent cause, of one that affects consumers now, and of any timeout. Each sentence
+   * has a space before it.
+   */
   public String consequence() {
-    return consequenceOfFirst() + Timeouts.ofFindings(findings);
+    return Stream.concat(
+                causes.stream().limit(1),
+                causes.stream()
+                    .filter(cause -> cause.urgency() == Cause.Urgency.AFFECTS_CONSUMERS_NOW)
+                    .limit(1))
+            .distinct()
+            .map(this::consequenceOf)
+            .collect(Collectors.joining())
+        + Timeouts.ofFindings(findings);
   }
 
-  private String consequenceOfFirst() {
-    if (causes.isEmpty()) {
-      return "";
-    }
-    Cause first = causes.get(0);
+  private String consequenceOf(Cause cause) {
     Map<String, Present> onAll =
         causes.stream()
             .filter(MarkersLostOnAll.class::isInstance)
@@ -132,15 +139,15 @@ public final class Causes {
         account
             .filter(
                 any ->
-                    isInAccount(first) || (first instanceof MarkersLostOnAll && !onAll.isEmpty()))
+                    isInAccount(cause) || (cause instanceof MarkersLostOnAll && !onAll.isEmpty()))
             .flatMap(own -> own.present(onAll));
     if (present.isPresent()) {
       return " " + present.get();
     }
-    return first instanceof MissedRecords missed
+    return cause instanceof MissedRecords missed
         ? missed.consequenceAmong(findings).map(" "::concat).orElse("")
             + missed.otherBrokers(causes)
-        : first.consequence().map(" "::concat).orElse("");
+        : cause.consequence().map(" "::concat).orElse("");
   }
 
   boolean isInOnePartition() {
@@ -579,13 +586,13 @@ public final class Causes {
               + (grave.size() > 1 ? "in every case " : "")
               + "why");
     }
-    boolean asks =
+    boolean lacksCorrectReplica =
         causes.stream()
             .filter(Causes::isGrave)
             .flatMap(cause -> cause.findings().stream())
             .anyMatch(PlacedFinding::isAskedAbout);
-    if (asks && open.stream().allMatch(PlacedFinding::isAskedAbout)) {
-      return Optional.of("the cause is not proven, so the plan asks before it deletes a value");
+    if (open.isEmpty() && lacksCorrectReplica) {
+      return Optional.of("the files show which broker is wrong, but not that another is correct");
     }
     return open.isEmpty()
         ? Optional.empty()

@@ -65,9 +65,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
                       ? "Its cleaner has "
                       : "Compaction on " + Phrases.brokers(brokers) + " has ")
                   + values.inWords()
-                  + (partitions.size() == 1
-                      ? ""
-                      : " in " + (where.size() == 1 ? where.get(0) : where.size() + " partitions"))
+                  + (partitions.size() == 1 ? "" : " in " + oneOrCount(where))
                   + ".";
             });
   }
@@ -129,17 +127,24 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     return String.join(" ", sentences);
   }
 
-  /** Beside probable losses, the words show that these keys are among those that differ. */
+  /** Beside probable losses, the words show which of the keys that differ are meant. */
   private String counted(List<PlacedFinding> losses) {
     boolean areTombstones =
         losses.stream().allMatch(each -> MissedKinds.choice(each.finding()).isEmpty());
     long count = PlacedFinding.count(losses);
+    List<String> where = PlacedFinding.partitions(losses);
+    boolean isInSome = !isProven() && where.size() < partitions.size();
     return (MissedRecords.areUnlistedAmong(losses) ? "at least " : "")
-        + (!isProven()
+        + (!isProven() && !isInSome
             ? count + " of their tombstones" + (areTombstones ? "" : " or markers")
             : areTombstones
                 ? Phrases.count(count, "tombstone", "tombstones")
-                : Phrases.count(count, "tombstone or marker", "tombstones or markers"));
+                : Phrases.count(count, "tombstone or marker", "tombstones or markers"))
+        + (isInSome ? " in " + oneOrCount(where) : "");
+  }
+
+  private static String oneOrCount(List<String> partitions) {
+    return partitions.size() == 1 ? partitions.get(0) : partitions.size() + " partitions";
   }
 
   private String doubt(boolean isAnyProven, Room room, boolean isBelowRows) {
@@ -178,9 +183,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
                 + kinds(probable))
         + (undecided.isEmpty()
             ? (isAnyProven ? "." : ", but the files do not prove that.")
-            : ", but in "
-                + (undecided.size() == 1 ? undecided.get(0) : undecided.size() + " partitions")
-                + " either side may be wrong.");
+            : ", but in " + oneOrCount(undecided) + " either side may be wrong.");
   }
 
   private static String kinds(List<PlacedFinding> losses) {
