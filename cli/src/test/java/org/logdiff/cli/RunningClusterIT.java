@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -380,6 +381,42 @@ class RunningClusterIT {
           name.getKeyProperty("request"), (Long) beans.getAttribute(name, "Count"), Long::sum);
     }
     return counts;
+  }
+
+  @Test
+  @Timeout(600)
+  void aSegmentThatWasCutUnderItsBrokerCostsOnlyItsOwnPartition() throws Exception {
+    start();
+    Map<String, Object> client = Map.of("bootstrap.servers", address, "enable.idempotence", false);
+    List<String> topics = List.of("cut", "intact1", "intact2", "intact3", "intact4");
+    try (Admin admin = Admin.create(client);
+        KafkaProducer<String, String> producer =
+            new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+      while (admin.describeCluster().nodes().get().size() < 2) {
+        Thread.sleep(100);
+      }
+      for (String topic : topics) {
+        NewTopic compacted =
+            new NewTopic(topic, Map.of(0, List.of(2, 1)))
+                .configs(Map.of("cleanup.policy", "compact"));
+        admin.createTopics(List.of(compacted)).all().get();
+        producer.send(new ProducerRecord<>(topic, "key", "value")).get();
+      }
+    }
+    try (RandomAccessFile log =
+        new RandomAccessFile(
+            folder.resolve("kafka2/cut-0/00000000000000000000.log").toFile(), "rw")) {
+      log.setLength(log.length() / 2);
+    }
+
+    Answer answer = fetch("compare");
+
+    assertEquals(3, answer.status, answer.text);
+    OldCluster.assertSays(
+        answer.text,
+        "4 partitions compared",
+        "- cut-0: 1 of 2 replicas read",
+        "a segment file is cut");
   }
 
   private void start() throws Exception {

@@ -1,6 +1,7 @@
 package org.logdiff.live;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -331,11 +332,21 @@ final class KafkaWire implements Brokers {
                           + explain(e, secrets)
                           + invalidCertificate()));
     } catch (IOException e) {
+      boolean hasTimedOut = System.currentTimeMillis() - startMs >= timeoutMs;
+      // FileRecords.writeTo fails for a segment that was cut under the broker (Kafka 3.9.1). The
+      // broker then closes the connection, but serves its other partitions.
+      if (api == ApiKeys.FETCH && !hasTimedOut && !(e instanceof ConnectException)) {
+        throw new Refusal(
+            Refusal.Kind.UNREACHABLE,
+            "at "
+                + peer.address()
+                + " closed the connection during the fetch. It may have stopped. If its server.log says \"has been truncated during write\", a segment file is cut");
+      }
       throw down(
           peer,
           startMs,
           Refusal.Kind.UNREACHABLE,
-          System.currentTimeMillis() - startMs >= timeoutMs
+          hasTimedOut
               ? "did not answer within " + timeoutMs + " ms (request.timeout.ms)"
               : "cannot be reached, or closed the connection" + invalidCertificate());
     } catch (RuntimeException | LinkageError e) {
@@ -384,9 +395,7 @@ final class KafkaWire implements Brokers {
     NetworkClient client = connection.client();
     boolean isUsable = false;
     try {
-      if (!NetworkClientUtils.awaitReady(client, peer.node, Time.SYSTEM, timeoutMs)) {
-        throw new IOException("not ready");
-      }
+      awaitReady(client, peer);
       AbstractResponse response =
           NetworkClientUtils.sendAndReceive(
                   client,
@@ -405,6 +414,16 @@ final class KafkaWire implements Brokers {
       } else {
         connection.close();
       }
+    }
+  }
+
+  private void awaitReady(NetworkClient client, Peer peer) throws ConnectException {
+    try {
+      if (!NetworkClientUtils.awaitReady(client, peer.node, Time.SYSTEM, timeoutMs)) {
+        throw new IOException("not ready");
+      }
+    } catch (IOException e) {
+      throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
     }
   }
 
