@@ -90,24 +90,23 @@ class MisjudgementTest {
     assertTrue(rebuild.isOpenWith(null));
     Map<String, KeyChange> shown = new HashMap<>();
     rebuild.forEach(change -> shown.put(change.key().readable(), change));
-    assertEquals(List.of(), writtenBy(rebuild));
+    assertEquals(List.of(), writtenBy(rebuild, null));
 
     for (String name : harmed) {
       assertEquals(KeyChange.Means.REBUILD, shown.get(name).means());
       SavedKey key = shown.get(name).key();
       decisions.putBack(key, Decision.named(Decision.KEEP_WORD, key).orElseThrow());
-      assertEquals(
-          List.of(drawn.truth().get(name)),
-          writtenBy(
-              new Gate(
-                  decisions, Optional.empty(), new Gate.Request(true, true, false, key::equals))));
+      Gate putBack =
+          new Gate(decisions, Optional.empty(), new Gate.Request(true, true, false, key::equals));
+      assertFalse(putBack.isOpenWith(null), "the files seem to prove that the key was deleted");
+      assertEquals(List.of(drawn.truth().get(name)), writtenBy(putBack, putBack.code()));
     }
   }
 
-  private static List<String> writtenBy(Gate gate) throws IOException {
+  private static List<String> writtenBy(Gate gate, String approvedCode) throws IOException {
     List<String> values = new ArrayList<>();
     gate.release(
-        null,
+        approvedCode,
         change ->
             values.add(
                 change
