@@ -71,7 +71,7 @@ record RebuildWords(Subject subject) {
     String title =
         (!subject.action().phase().isUrgent()
                 ? "If the answer proves "
-                    + (hasSameWrong && !wrong.isEmpty() ? Words.and(wrong) : "the leader")
+                    + (hasSameWrong && !wrong.isEmpty() ? Words.and(wrong) : "a replica")
                     + " wrong, move"
                 : started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
             + " the leadership of "
@@ -83,7 +83,7 @@ record RebuildWords(Subject subject) {
                     : " away from the wrong replicas" + (isKnown ? "" : ", if it is there"));
     String shortTitle =
         !subject.action().phase().isUrgent()
-            ? "If the answer proves the leader wrong, move the leadership"
+            ? "If the answer proves a replica wrong, keep that replica from leading"
             : started.isEmpty()
                 ? "Move the leadership of " + subject.partitions()
                 : "Start " + Subject.together(started) + ", and move the leadership";
@@ -391,8 +391,11 @@ record RebuildWords(Subject subject) {
     return advice
         .sayIf(
             !unconfirmed.isEmpty(),
-            "Set %s=yes only if the earlier check has confirmed the fault of %s."
-                .formatted(confirmation(), subject.partitions(Target::awaitsConfirmation)))
+            "Set %s=yes only if the earlier check has confirmed %s of %s."
+                .formatted(
+                    confirmation(),
+                    unconfirmed.size() > 1 ? "all the faults" : "the fault",
+                    subject.partitions(Target::awaitsConfirmation)))
         .ifFails(
             unconfirmed.size() > 1,
             "If only some faults are confirmed, compare just the faulty partitions with -p, and follow that plan.")

@@ -475,12 +475,22 @@ public final class Causes {
   }
 
   private Optional<String> assumedCopy() {
-    return causes.stream()
-        .filter(Causes::isGrave)
-        .flatMap(cause -> cause.findings().stream())
-        .filter(placed -> placed.finding().mayBeOfIncompleteCopy())
+    List<PlacedFinding> grave =
+        causes.stream()
+            .filter(Causes::isGrave)
+            .flatMap(cause -> cause.findings().stream())
+            .toList();
+    List<PlacedFinding> doubted =
+        grave.stream().filter(placed -> placed.finding().mayBeOfIncompleteCopy()).toList();
+    List<String> partitions = PlacedFinding.partitions(doubted);
+    boolean areAll =
+        partitions.isEmpty() || partitions.containsAll(PlacedFinding.partitions(grave));
+    return doubted.stream()
         .findAny()
-        .map(any -> "the copy alone does not prove a fault on the broker");
+        .map(
+            any ->
+                (areAll ? "" : "in " + Phrases.partitionsInShort(partitions) + ", ")
+                    + "the copy alone does not prove a fault on the broker");
   }
 
   private Optional<String> assumedCrash() {
