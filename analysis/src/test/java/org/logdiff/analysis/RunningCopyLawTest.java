@@ -17,7 +17,8 @@ class RunningCopyLawTest {
   void noHealthyReplicaIsBlamedAndEachDoubtNamesTheCopy() {
     // In these seeds, a segment is cleaned after the directory was listed, and no checkpoint shows
     // it.
-    LongStream.of(112, 135, 180, 365, 381, 385).forEach(campaign::judgeHealthy);
+    LongStream.of(112, 135, 180, 365, 381, 385, 219_093, 219_142, 219_258)
+        .forEach(campaign::judgeHealthy);
     LongStream.range(0, Effort.of(40, 400)).forEach(campaign::judgeHealthy);
 
     assertEquals(List.of(), campaign.violations);

@@ -106,7 +106,10 @@ public final class CopyDoubts {
       long segment = LogFileName.parse(file).offset().orElseThrow();
       return limitsOf(own).merged().contains(segment)
           ? Optional.empty()
-          : Optional.of(segment < limitsOf(own).replacedBelow() ? doubted(finding, own) : finding);
+          : Optional.of(
+              limitsOf(own).mayBeReplaced(replicas.get(own), segment)
+                  ? doubted(finding, own)
+                  : finding);
     }
     int torn = tornReplica(finding, own);
     return Optional.of(torn < 0 ? finding : doubted(finding, torn));
@@ -126,9 +129,13 @@ public final class CopyDoubts {
     if (hasMissedMarker && finding.kind() == FindingKind.LOST_END_MARKER) {
       return -1;
     }
-    boolean hadOutage =
-        hasMissedMarker || (own >= 0 && isMissed && cluster.hadOutageAbove(own, offset));
     boolean isOnReplica = isMissed && finding.offset() != null && isOnAnyReplica(finding.offset());
+    boolean hadOutage =
+        hasMissedMarker
+            || (own >= 0
+                && isMissed
+                && cluster.hadOutageAbove(own, offset)
+                && (isOnReplica || hadOutageWhereverKept(offset)));
     if (own >= 0 && isTorn(finding, own, hadOutage, isOnReplica)) {
       return own;
     }
@@ -155,6 +162,16 @@ public final class CopyDoubts {
       }
     }
     return -1;
+  }
+
+  /** A replica that was never away and has the record too leaves the copy as the only cause. */
+  private boolean hadOutageWhereverKept(long offset) throws IOException {
+    for (int r = 0; offset >= 0 && r < replicas.size(); r++) {
+      if (hasRecord(replicas.get(r), offset) && !cluster.hadOutageAbove(r, offset)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean isStuck(int replica) {
@@ -220,12 +237,17 @@ public final class CopyDoubts {
     return false;
   }
 
-  /** An outage outweighs a pass of the cleaner that no file shows. */
+  /**
+   * An outage outweighs a pass of the cleaner that no file shows. A compacted last segment shows
+   * the pass, unless its replica was away and has fetched that segment.
+   */
   private boolean mayLack(int replica, OffsetRange offsets, boolean hadOutage) throws IOException {
     CopyLimits own = limitsOf(replica);
     return own.maySkip(offsets)
         || own.laterPass() == LaterPass.SHOWN
-        || (own.laterPass() == LaterPass.POSSIBLE && !hadOutage);
+        || (own.laterPass() == LaterPass.POSSIBLE && !hadOutage)
+        || (own.hasCompactedEnd(replicas.get(replica))
+            && !cluster.hadOutageAbove(replica, offsets.first()));
   }
 
   private boolean isOnAnyReplica(long offset) throws IOException {

@@ -175,6 +175,16 @@ public record CopyLimits(
         && (replica.cleanedTo().orElse(0) > offset || isLastSegmentCompacted(replica, offset));
   }
 
+  /** Whether the indexes of a segment can be of another pass than the logs that they describe. */
+  public boolean mayBeReplaced(Replica replica, long baseOffset) throws IOException {
+    return baseOffset < replacedBelow || hasCompactedEnd(replica);
+  }
+
+  /** Whether the log was being written, and its last segment is compacted. */
+  public boolean hasCompactedEnd(Replica replica) throws IOException {
+    return laterPass == LaterPass.POSSIBLE && isLastSegmentCompacted(replica, 0);
+  }
+
   /** Whether the copy can have skipped the segment with one of some offsets. */
   public boolean maySkip(OffsetRange offsets) {
     return skipped.stream()
