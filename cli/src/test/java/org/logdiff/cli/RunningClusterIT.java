@@ -416,7 +416,7 @@ class RunningClusterIT {
         answer.text,
         "4 partitions compared",
         "- cut-0: 1 of 2 replicas read",
-        "a segment file is cut");
+        "run logdiff check on its log dir");
   }
 
   private void start() throws Exception {

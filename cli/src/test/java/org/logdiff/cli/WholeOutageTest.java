@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,6 +160,31 @@ class WholeOutageTest {
     for (String command : List.of("mv foo-0", "kafka-reassign-partitions.sh", "--delete-config")) {
       assertFalse(plan.text.contains(command), plan.text);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"running, 3, undetermined, warning", "down, 1, ERROR, error"})
+  void theHeadlineTheSeverityAndTheStatusOfACutSegmentAgree(
+      String state, int status, String word, String severity) throws IOException {
+    List<Object> words = new ArrayList<>(List.of("-p", "foo-0", "--brokers-were", state));
+    List<Path> brokers = Samples.named("healthy").copyTo(folder.resolve("copy")).brokers();
+    for (Path broker : brokers) {
+      Files.deleteIfExists(broker.resolve(".kafka_cleanshutdown"));
+      Files.move(
+          broker.resolve("__cluster_metadata-0"),
+          folder.resolve("metadata-" + broker.getFileName()));
+    }
+    Path log = brokers.get(1).resolve("foo-0/00000000000000000000.log");
+    byte[] whole = Files.readAllBytes(log);
+    Files.write(log, Arrays.copyOf(whole, whole.length - 9));
+    words.addAll(brokers);
+
+    run(words.toArray())
+        .assertIs(
+            status,
+            "foo-0: " + word,
+            severity + ": damaged-batch",
+            "If the fault is confirmed, rebuild");
   }
 
   private void indexAnAbortBeyondTheLogEnd() throws IOException {

@@ -340,7 +340,7 @@ final class KafkaWire implements Brokers {
             Refusal.Kind.UNREACHABLE,
             "at "
                 + peer.address()
-                + " closed the connection during the fetch. It may have stopped. If its server.log says \"has been truncated during write\", a segment file is cut");
+                + " closed the connection during the fetch. Unless it has stopped, a segment file may be cut, so run logdiff check on its log dir");
       }
       throw down(
           peer,
@@ -492,7 +492,9 @@ final class KafkaWire implements Brokers {
         kind,
         error == Errors.INCONSISTENT_CLUSTER_ID
             ? "belongs to another cluster than the brokers"
-            : "answered " + error.name());
+            : "answered "
+                + error.name()
+                + (error == Errors.CORRUPT_MESSAGE ? ", so run logdiff check on its log dir" : ""));
   }
 
   private static <T> T only(Collection<T> answers) throws Refusal {

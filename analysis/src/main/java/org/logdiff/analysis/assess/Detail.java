@@ -226,6 +226,8 @@ public record Detail(
     MAY_HAVE_ESCAPED_COPY,
     /** The log cleaner may have replaced or merged the segment while its files were copied. */
     COPY_MAY_BE_TORN,
+    /** A segment is cut in the copy of a broker that may have been running. */
+    CUT_IN_RUNNING_COPY,
     /** The controllers of a running cluster know whether the records were committed. */
     CONTROLLERS_KNOW,
     /** The later leader has the same batches at the same offsets. */

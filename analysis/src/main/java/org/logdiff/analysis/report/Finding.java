@@ -251,7 +251,9 @@ public record Finding(
    * That of its kind, but only a warning if a copy of healthy, running brokers can show the same.
    */
   public Severity severity() {
-    return kind.severity() == Severity.ERROR && detail.has(Detail.Fact.COPY_MAY_BE_TORN)
+    return kind.severity() == Severity.ERROR
+            && (detail.has(Detail.Fact.COPY_MAY_BE_TORN)
+                || detail.has(Detail.Fact.CUT_IN_RUNNING_COPY))
         ? Severity.WARNING
         : kind.severity();
   }

@@ -63,6 +63,11 @@ final class DamageFindings {
     FindingKind kind = isTorn ? FindingKind.TORN_TAIL : FindingKind.DAMAGED_BATCH;
     Optional<SegmentOverlap> overlap = SegmentOverlap.behind(replica, span.file(), damage);
     Optional<OffsetRange> blocking = isTorn ? Optional.empty() : blockingOffsets(span);
+    boolean isUnknownTail = tail.equals(Optional.of(TailCase.UNKNOWN));
+    List<Reading> ifCut =
+        isTorn || isUnknownTail || replica.copy().wasSeenRunning()
+            ? List.of()
+            : ifCutShort(replica.view(), span);
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
@@ -100,6 +105,9 @@ final class DamageFindings {
         .detail(
             Detail.NONE
                 .with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
+                .with(
+                    Detail.Fact.CUT_IN_RUNNING_COPY,
+                    !ifCut.isEmpty() && replica.copy().mayHaveRun())
                 .with(Detail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
         .reasoning(steps)
         .effects(
@@ -118,14 +126,7 @@ final class DamageFindings {
                     damage.length(),
                     null,
                     damage.field() + " stored " + damage.stored())))
-        .readings(
-            tail.filter(t -> t == TailCase.UNKNOWN)
-                .map(t -> bothReadings())
-                .orElseGet(
-                    () ->
-                        isTorn || replica.copy().wasSeenRunning()
-                            ? List.of()
-                            : ifCutShort(replica.view(), span)))
+        .readings(isUnknownTail ? bothReadings() : ifCut)
         .build();
   }
 

@@ -335,7 +335,7 @@ record ClusterWords(Subject subject) {
             subject.has(SEGMENT_MAY_BE_REPLACED),
             "The log cleaner may have changed the segments"
                 + ofPartitions()
-                + " while their files were copied. Keep this copy, and repeat this command on a new copy or on the broker's own log dir. Do not repair a partition that this run calls consistent. A fault is confirmed if it is at the same offsets, even with the same doubt. --bootstrap-server can confirm a fault too, and shows lost records as extra keys of the other replicas. It cannot rule out a lost segment, because a broker serves a removed file until it restarts. If this plan has no repair for a fault, follow the plan of that run. Without a metadata log, that run needs the output of kafka-topics.sh --describe as --config, to see that compaction is paused.")
+                + " while their files were copied. Keep this copy, and repeat this command on a new copy or on the broker's own log dir. Do not repair a partition that this run calls consistent. A fault is confirmed if it is at the same offsets, even with the same doubt. --bootstrap-server can confirm a fault too: that broker then fails the fetch, or the other replicas have extra keys. It cannot rule out a lost segment, because a broker serves a removed file until it restarts. If this plan has no repair for a fault, follow the plan of that run. Without a metadata log, that run needs the output of kafka-topics.sh --describe as --config, to see that compaction is paused.")
         .sayIf(
             !subject.has(SEGMENT_MAY_BE_REPLACED) || !files.isEmpty(),
             (files.isEmpty()

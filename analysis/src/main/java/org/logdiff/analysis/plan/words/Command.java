@@ -65,7 +65,7 @@ public record Command(
   /** The shell refuses the command unless the operator has set a variable to yes. */
   Command onlyWith(String variable) {
     List<String> all = new ArrayList<>(parts);
-    all.add(0, "[ \"${" + variable + ":?}\" = yes ] &&");
+    all.add(0, "{ [ \"${" + variable + ":?}\" = yes ] || ! echo Not confirmed; } &&");
     List<Listing> moved =
         listings.stream()
             .map(

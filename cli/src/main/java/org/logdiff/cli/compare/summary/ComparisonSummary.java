@@ -322,6 +322,8 @@ public final class ComparisonSummary {
           + "."
           + consequence;
     }
+    long damaged =
+        withErrors.stream().filter(each -> each.verdict() == Verdict.UNDETERMINED).count();
     long affected = partitions.stream().filter(each -> each.verdict() == verdict).count();
     return "Verdict: "
         + word
@@ -338,7 +340,10 @@ public final class ComparisonSummary {
                         + " (1 of "
                         + partitions.size()
                         + " partitions)")
-                + (verdict == Verdict.INCONSISTENT && open > 0 ? ", undetermined in " + open : "")
+                + (damaged > 0 ? ", ERROR in " + damaged : "")
+                + (verdict == Verdict.INCONSISTENT && open > damaged
+                    ? ", undetermined in " + (open - damaged)
+                    : "")
                 + missing
                 + ".")
         + consequence;

@@ -135,7 +135,7 @@ final class FittedScreen {
       page.heading(2, Paint.Style.STRONG, list.heading());
       for (LossRows.Row row : list.rows()) {
         page.spaced(2, "- ", row.missing());
-        page.spaced(4, "", row.effect());
+        page.spaced(4, "", page.spelled(row.effect()));
       }
     }
     if (losses.rest().isPresent()) {
