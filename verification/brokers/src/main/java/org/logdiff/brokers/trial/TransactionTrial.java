@@ -429,6 +429,15 @@ public final class TransactionTrial implements AutoCloseable {
         }
       }
     }
+    // No coordinator knows the producer at offset 0, so only the application's owner has its
+    // outcome.
+    require(
+        stableOffset("stray", 0) == 0
+            && report.get("plan").findValuesAsText("type").contains("release-consumers"),
+        "the plan has not left the unknown producer's outcome to the owner");
+    tools.run(
+        "kafka-transactions.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" abort --topic stray"
+            + " --partition 0 --start-offset 0");
     require(stableOffset("stray", 0) == 4, "the plan has not released stray-0");
     JsonNode after = txns("--bootstrap-server", node.address, "--open", "--topic", "s*y").json();
     require(
