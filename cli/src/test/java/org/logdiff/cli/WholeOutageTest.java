@@ -184,6 +184,7 @@ class WholeOutageTest {
             status,
             "foo-0: " + word,
             severity + ": damaged-batch",
+            "Effect: ",
             "If the fault is confirmed, rebuild");
   }
 

@@ -221,6 +221,8 @@ final class FindingsOfKind implements Cause {
 
   private String point(PlacedFinding placed, boolean namesPartition) {
     Finding finding = placed.finding();
+    boolean isGrave =
+        finding.severity() == Severity.ERROR || finding.detail().has(Fact.CUT_IN_RUNNING_COPY);
     return (namesPartition
                 && placed.partition() != null
                 && !finding.summary().startsWith(placed.partition() + ": ")
@@ -228,9 +230,7 @@ final class FindingsOfKind implements Cause {
             : "")
         + placed.sentence()
         + finding.effects().stream()
-            .filter(
-                effect ->
-                    finding.severity() == Severity.ERROR && !summaries.contains(effect.statement()))
+            .filter(effect -> isGrave && !summaries.contains(effect.statement()))
             .filter(
                 effect ->
                     finding.replica() != null && effect.replicas().contains(finding.replica()))
