@@ -57,7 +57,14 @@ class MisleadingDirectoriesTest {
           "-c",
           command + "; export " + report);
       JsonNode document = new ObjectMapper().readTree(report.toFile());
-      assertEquals("broker 3", document.at("/partitions/0/wrong/0").asText());
+      assertEquals(
+          List.of("broker 3"),
+          document
+              .path("partitions")
+              .valueStream()
+              .filter(each -> each.path("partition").asText().equals("foo-0"))
+              .map(each -> each.at("/wrong/0").asText())
+              .toList());
       SlimRuns.Run verified = SlimRuns.run("verify-evidence", report, brokers);
       assertEquals(0, verified.status(), verified.toString());
     }
