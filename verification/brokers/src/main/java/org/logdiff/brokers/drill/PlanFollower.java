@@ -378,13 +378,13 @@ final class PlanFollower {
     }
     for (String words : List.of(command, String.join(" ", step.partitions()))) {
       for (boolean isExact : List.of(true, false)) {
-        List<Path> holders =
-            entries.stream()
-                .filter(entry -> isNamed(entry, words, isExact))
-                .map(Path::getParent)
-                .toList();
-        if (!holders.isEmpty()) {
-          return holders;
+        List<Path> named =
+            entries.stream().filter(entry -> isNamed(entry, words, isExact)).toList();
+        // A backup also reads meta.properties, which every log dir has.
+        List<Path> directories = named.stream().filter(Files::isDirectory).toList();
+        if (!named.isEmpty()) {
+          return (directories.isEmpty() ? named : directories)
+              .stream().map(Path::getParent).toList();
         }
       }
     }
