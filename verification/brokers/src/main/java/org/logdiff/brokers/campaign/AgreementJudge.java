@@ -50,11 +50,12 @@ public record AgreementJudge(
     }
     Path bare = partitionDirectories();
     againstLessEvidence(
-        whole, questions.ask(name + "-partitions", List.of(), bare, Cluster.BROKERS));
+        whole, questions.ask(name + "-partitions", List.of(), bare, Cluster.BROKERS), stopped);
     List<Integer> pair = Cluster.BROKERS.subList(0, 2);
     againstLessEvidence(
         questions.ask(name + "-whole-of-2", List.of(), copies, pair),
-        questions.ask(name + "-partitions-of-2", List.of(), bare, pair));
+        questions.ask(name + "-partitions-of-2", List.of(), bare, pair),
+        stopped);
   }
 
   private Questions.Answer ask(String name, Stream<Path> logDirs, Object... words)
@@ -110,8 +111,8 @@ public record AgreementJudge(
         : Outcome.NO_GREENER;
   }
 
-  private void againstLessEvidence(Questions.Answer whole, Questions.Answer bare)
-      throws IOException {
+  private void againstLessEvidence(
+      Questions.Answer whole, Questions.Answer bare, List<Integer> stopped) throws IOException {
     Map<String, JsonNode> more = partitions(whole);
     for (Map.Entry<String, JsonNode> less : partitions(bare).entrySet()) {
       if (more.containsKey(less.getKey())) {
@@ -119,12 +120,12 @@ public record AgreementJudge(
             "whole log dirs against their partition directories",
             whole.file(),
             less.getKey(),
-            strength(more.get(less.getKey()), less.getValue()));
+            strength(more.get(less.getKey()), less.getValue(), stopped));
       }
     }
   }
 
-  private Outcome strength(JsonNode more, JsonNode less) {
+  private Outcome strength(JsonNode more, JsonNode less, List<Integer> stopped) {
     // To know that a lost marker did no harm is to know more.
     if (!has(more, "inconsistent")
         && more.path("findings").findValuesAsText("id").contains("harmless-marker-loss")
@@ -154,7 +155,41 @@ public record AgreementJudge(
     if (isWeaker && keepsOtherErrors && errors(less).anyMatch(isRefuted)) {
       return Outcome.NAMED_ASSUMPTION_IS_REFUTED;
     }
-    return isWeaker ? Outcome.WEAKER_WITH_MORE_EVIDENCE : Outcome.NO_WEAKER;
+    if (!isWeaker) {
+      return Outcome.NO_WEAKER;
+    }
+    if (has(more, "undetermined") && doubtsCopyOfRunningBroker(more, stopped)) {
+      return Outcome.COPY_OF_RUNNING_BROKER_DOUBTED;
+    }
+    return has(more, "inconsistent") && questionsEachCorrectReplica(more, less)
+        ? Outcome.CORRECT_REPLICA_HAS_OPEN_QUESTION
+        : Outcome.WEAKER_WITH_MORE_EVIDENCE;
+  }
+
+  private static boolean doubtsCopyOfRunningBroker(JsonNode whole, List<Integer> stopped) {
+    return whole
+        .path("findings")
+        .valueStream()
+        .filter(each -> each.at("/readings/0/faults/0/event").asText().equals("incomplete-copy"))
+        .map(each -> each.at("/readings/0/replica").asText(each.path("replica").asText()))
+        .anyMatch(
+            doubted ->
+                Cluster.BROKERS.stream()
+                    .anyMatch(node -> !stopped.contains(node) && doubted.equals("kafka" + node)));
+  }
+
+  private static boolean questionsEachCorrectReplica(JsonNode whole, JsonNode less) {
+    return less.at("/remedy/truthful")
+        .valueStream()
+        .allMatch(
+            correct ->
+                whole
+                    .path("notExamined")
+                    .valueStream()
+                    .anyMatch(
+                        note ->
+                            note.path("leavesVerdictOpen").asBoolean()
+                                && note.path("replica").equals(correct)));
   }
 
   private boolean deniesOutageThatHappened(JsonNode finding) {

@@ -49,6 +49,13 @@ public enum Outcome {
    * was unclean, or that no marker was lost on all replicas, and that is false.
    */
   NAMED_ASSUMPTION_IS_REFUTED(false),
+  /**
+   * Only the whole log dirs show that a broker was writing the log during its copy. That broker did
+   * run, and the finding remains as a warning that names the copy.
+   */
+  COPY_OF_RUNNING_BROKER_DOUBTED(false),
+  /** The error remains, but the checkpoints show that the correct replica may have a fault too. */
+  CORRECT_REPLICA_HAS_OPEN_QUESTION(false),
   WEAKER_WITH_MORE_EVIDENCE(true),
 
   RIGHT_MARKER_ADVISED(false),

@@ -306,7 +306,9 @@ public final class ManyMarkersTrial {
 
   private void logdiff(String arguments) throws Exception {
     String said =
-        tools.start("time \"$LOGDIFF\" " + arguments).ends(1, "Rebuild 3 partitions on broker 2");
+        tools
+            .start("time \"$LOGDIFF\" " + arguments)
+            .ends(1, "Rebuild cleaned-0, replaced-0 and stuck-0 on broker 2");
     expect(true, said.contains("correct in these partitions"), "whether the cause is proven");
   }
 }
