@@ -152,6 +152,12 @@ class UsageCommandTest {
   }
 
   @Test
+  void aMissingFileOfSettingsIsCalledMissing() {
+    String said = run(2, "--config", "absent.properties").err();
+    assertTrue(said.contains("--config absent.properties: no such file"), said);
+  }
+
+  @Test
   void nothingIsDeletedOrMovedByAnAssumedSetting() throws IOException {
     for (Path file : files(broker.resolve("__cluster_metadata-0"))) {
       Files.delete(file);
@@ -162,7 +168,9 @@ class UsageCommandTest {
             run(3, "--json", "-", "--make-room", "--at", "2040-01-01")
                 .out()
                 .getBytes(StandardCharsets.UTF_8));
-    assertTrue(action(usage, "give-settings").isPresent());
+    String giving = action(usage, "give-settings").orElseThrow().toString();
+    assertTrue(giving.contains("--describe >topic-settings.txt"), giving);
+    assertTrue(giving.contains("${SERVER_PROPERTIES:?}"), giving);
     assertFalse(
         usage.findValuesAsText("id").contains("records-not-needed"), usage.get("plan").toString());
     assertFalse(

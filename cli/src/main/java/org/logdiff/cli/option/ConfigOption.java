@@ -114,6 +114,9 @@ public final class ConfigOption {
           last = " " + each;
           texts.add(InputText.read(Path.of(each), LONGEST_FILE_BYTES));
           GivenConfig.of(List.of(), texts.subList(texts.size() - 1, texts.size()));
+        } else if (!each.contains("=")) {
+          throw new ParameterException(
+              command, "--config " + each + ": no such file, and not of the form name=value");
         } else {
           pairs.add(each);
         }

@@ -127,6 +127,7 @@ final class ExportWords {
                 ? "The consumer groups lost their offsets with the topic. They begin where"
                     + " auto.offset.reset says, and may process records a second time. If the new"
                     + " topic already has records, the old records override their keys' values."
+                    + " Skip this step if another plan has produced these records already."
                 : "These records are appended to the topic, so they override newer values of"
                     + " their keys. Consumers that have already read them get them again.");
   }

@@ -47,6 +47,10 @@ public final class KafkaTools {
     return tool("kafka-topics").and("--describe", "--topic " + Shell.word(pattern(topics)));
   }
 
+  Command describeAll() {
+    return tool("kafka-topics").and("--describe");
+  }
+
   Command create(String topic) {
     return tool("kafka-topics").and("--create", "--topic " + Shell.word(topic));
   }

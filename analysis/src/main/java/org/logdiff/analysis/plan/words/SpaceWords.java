@@ -45,8 +45,9 @@ final class SpaceWords {
   private static final String CHECK_START =
       "Check the start of the whole broker, and follow the plan that this prints. If that asks for a topic's setting, give it as --config TOPIC:K=V, because K=V applies to all topics.";
 
+  private static final String BROKER_SETTINGS = "--config \"${SERVER_PROPERTIES:?}\"";
   private static final Command START_WITH_SETTINGS =
-      BrokerFiles.SIMULATE_START.and("--config \"${SERVER_PROPERTIES:?}\"");
+      BrokerFiles.SIMULATE_START.and(BROKER_SETTINGS);
 
   private final Subject subject;
 
@@ -185,12 +186,12 @@ final class SpaceWords {
               .brokenAt(": ", "")
               .say(
                   "Nothing is deleted or moved by a setting that is only assumed. Save the topics' settings, and take the broker's own file.",
-                  TOOLS.describe(subject.topicNames()).and(">topics.txt"),
+                  TOOLS.describeAll().and(">topic-settings.txt"),
                   Command.of(
                       "logdiff usage",
                       BrokerFiles.LOG_DIRS,
-                      "--config topics.txt",
-                      "--config server.properties"))
+                      "--config topic-settings.txt",
+                      BROKER_SETTINGS))
               .build();
       case CHECK_DAMAGE ->
           titled("Get the plan for the damage in " + subject.partitions() + " from logdiff check")
