@@ -1,8 +1,10 @@
 package org.logdiff.brokers.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -57,6 +59,22 @@ public final class EvidenceCopy {
         }
       }
     }
+  }
+
+  /** As the manual says, it copies again if the running broker has removed a file meanwhile. */
+  public static void copyFromRunningBroker(Path source, Path target) throws Exception {
+    Waiting.until(
+        "no file of " + source + " is removed during its copy",
+        60_000,
+        () -> {
+          DataFiles.delete(target);
+          try {
+            copyTree(source, target);
+            return true;
+          } catch (NoSuchFileException | UncheckedIOException e) {
+            return false;
+          }
+        });
   }
 
   private void cut(Path index, int entrySizeInBytes) throws IOException {

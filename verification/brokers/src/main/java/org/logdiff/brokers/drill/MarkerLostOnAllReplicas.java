@@ -40,7 +40,7 @@ final class MarkerLostOnAllReplicas implements Mishap {
     }
     cluster.startAll();
     for (Server broker : cluster.brokers) {
-      EvidenceCopy.copyTree(
+      EvidenceCopy.copyFromRunningBroker(
           LogFiles.directory(broker, PROFILES).orElseThrow(),
           cluster.directory.resolve("copies/" + broker.name() + "/" + PROFILES));
     }

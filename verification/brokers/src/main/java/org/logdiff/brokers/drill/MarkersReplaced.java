@@ -99,7 +99,7 @@ final class MarkersReplaced implements Mishap {
   private static Answer compareCopies(Scene scene, Operator operator, String folder)
       throws Exception {
     for (Server broker : scene.cluster.brokers) {
-      EvidenceCopy.copyTree(
+      EvidenceCopy.copyFromRunningBroker(
           LogFiles.directory(broker, PROFILES).orElseThrow(),
           scene.cluster.directory.resolve(folder + "/" + broker.name() + "/" + PROFILES));
     }

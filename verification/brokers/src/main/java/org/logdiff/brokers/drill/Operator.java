@@ -55,6 +55,11 @@ final class Operator {
   /** The deleted topics that have been exported with all their partitions. */
   final Set<String> exportedTopics = new HashSet<>();
 
+  /**
+   * The commands that have produced records of those topics, without the folders of their files.
+   */
+  final Set<String> produced = new HashSet<>();
+
   /** The simulations of a start that have been typed as a plan prints them. */
   final Set<String> typed = new HashSet<>();
 

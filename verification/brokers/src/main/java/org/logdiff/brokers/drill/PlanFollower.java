@@ -295,6 +295,8 @@ final class PlanFollower {
           () -> scene.terminal.run(command, Map.of()).printed().isBlank());
     } else if (step.type().equals("export-instead") && command.contains(" --topic ")) {
       exportWholeTopic(command);
+    } else if (step.type().equals("produce-records") && isProducedAlready(command)) {
+      scene.terminal.note("another plan has produced these records");
     } else if (command.contains(" --decisions ")) {
       if (step.type().equals("decide-keys")) {
         decideKeys(step);
@@ -315,6 +317,14 @@ final class PlanFollower {
               .replaceFirst(" --json \\S+", ""),
           Map.of());
     }
+  }
+
+  /** "Skip this step if another plan has produced these records already." */
+  private boolean isProducedAlready(String command) {
+    return operator.exportedTopics.stream()
+            .anyMatch(topic -> command.contains(" --topic " + topic + " "))
+        && command.contains("kafka-console-producer")
+        && !operator.produced.add(command.replaceAll("\\S*/", ""));
   }
 
   /** The command with the true answer in place of a question's placeholder. */
