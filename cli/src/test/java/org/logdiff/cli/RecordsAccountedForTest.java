@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -289,6 +291,28 @@ class RecordsAccountedForTest {
     says(salvage(0, logDir, "-p", partition, "--beside", others[0], others[1]), "Filled offsets");
     assertTrue(Files.exists(file(out, 0, ".log")));
     assertEquals(latest, latest(out, partition));
+  }
+
+  /** Retention renames the first segment a moment before it trims the leader epochs. */
+  @ParameterizedTest
+  @CsvSource({"0, 0", "6, 3"})
+  void onlyADeletedFirstSegmentExcusesItsAbsenceOnARunningBroker(long deletedOffset, int status)
+      throws IOException {
+    Sample sample = Samples.named("not-compacted").copyTo(temporary.resolve("copy"));
+    Path logDir = sample.broker("kafka1");
+    Path log = logDir.resolve(FOO);
+    for (String suffix : List.of(".log", ".index", ".timeindex")) {
+      Files.copy(file(log, deletedOffset, suffix), file(log, deletedOffset, suffix + ".deleted"));
+      Files.delete(file(log, 0, suffix));
+    }
+    Files.deleteIfExists(logDir.resolve(".kafka_cleanshutdown"));
+    Files.setLastModifiedTime(
+        logDir.resolve("replication-offset-checkpoint"),
+        FileTime.from(Instant.now().plusSeconds(600)));
+    String[] others = {sample.broker("kafka2").toString(), sample.broker("kafka3").toString()};
+    says(
+        run(status, logDir.toString(), others[0], others[1], "-p", FOO),
+        status == 0 ? "consistent" : "offsets 0 to 5");
   }
 
   /** A broker that starts trims the leader epochs to its first segment. */

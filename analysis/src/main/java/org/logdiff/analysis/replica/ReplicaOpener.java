@@ -224,7 +224,11 @@ public final class ReplicaOpener {
     Optional<EarlierOffsets> earlier = EarlierOffsets.of(source, firstOffset, epochs, isTiered);
     // A segment of which only indexes are there is named already.
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
-      boolean isDeleting = logDir.isInUse() && !directory.leftoverSegments().isEmpty();
+      // The files that a pass of the cleaner leaves never begin below the first segment.
+      boolean isDeleting =
+          logDir.isInUse()
+              && directory.leftoverSegments().stream()
+                  .anyMatch(leftover -> leftover.baseOffset() < firstOffset);
       earlier.ifPresent(offsets -> ofAbsentSegments.add(offsets.note(source.name(), isDeleting)));
     }
     List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
