@@ -80,7 +80,7 @@ record RebuildWords(Subject subject) {
                 ? " to " + next.get(0).name()
                 : hasSameWrong
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
-                    : " away from the wrong replicas" + (isKnown ? "" : ", if it is there"));
+                    : " away from the affected replicas" + (isKnown ? "" : ", if it is there"));
     String shortTitle =
         !subject.action().phase().isUrgent()
             ? "If the answer proves a replica wrong, keep that replica from leading"
