@@ -106,10 +106,7 @@ public final class CopyDoubts {
       long segment = LogFileName.parse(file).offset().orElseThrow();
       return limitsOf(own).merged().contains(segment)
           ? Optional.empty()
-          : Optional.of(
-              limitsOf(own).mayBeReplaced(replicas.get(own), segment)
-                  ? doubted(finding, own)
-                  : finding);
+          : Optional.of(limitsOf(own).mayBeReplaced(segment) ? doubted(finding, own) : finding);
     }
     int torn = tornReplica(finding, own);
     return Optional.of(torn < 0 ? finding : doubted(finding, torn));
@@ -200,9 +197,12 @@ public final class CopyDoubts {
     if (copy.laterPass() == LaterPass.SHOWN) {
       return isOnReplica || !hadOutage;
     }
-    // One pass cannot remove a tombstone or a marker together with the records that it ends.
+    // One pass cannot remove a tombstone or a marker together with the records that it ends. But
+    // the
+    // marker of a transaction that is still open in the copy can be beyond the copy's end.
     boolean needsTwoPasses =
         !isOnReplica
+            && finding.kind() != FindingKind.LOST_END_MARKER
             && KindMeaning.of(finding).isWorsenedByCompaction()
             && missing.stream().allMatch(each -> each.last() < copy.replacedBelow());
     return isLack
