@@ -131,6 +131,8 @@ public final class PlanPath {
                 "ask about a few keys only",
                 ClusterAction.DECIDE,
                 "decide by past outages and elections, as with --away",
+                ClusterAction.FINISH_PURGE,
+                "finish the purge if nobody wants the missing records",
                 FileAction.SALVAGE,
                 "salvage the log if no other replica is correct")
             .get(action.type());
