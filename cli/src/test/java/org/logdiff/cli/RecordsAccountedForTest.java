@@ -295,10 +295,10 @@ class RecordsAccountedForTest {
 
   /** Retention renames the first segment a moment before it trims the leader epochs. */
   @ParameterizedTest
-  @CsvSource({"0, 0", "6, 3"})
-  void onlyADeletedFirstSegmentExcusesItsAbsenceOnARunningBroker(long deletedOffset, int status)
-      throws IOException {
-    Sample sample = Samples.named("not-compacted").copyTo(temporary.resolve("copy"));
+  @CsvSource({"not-compacted, 0, 0", "not-compacted, 6, 3", "healthy, 0, 3"})
+  void onlyRetentionExcusesAnAbsentFirstSegmentOnARunningBroker(
+      String name, long deletedOffset, int status) throws IOException {
+    Sample sample = Samples.named(name).copyTo(temporary.resolve("copy"));
     Path logDir = sample.broker("kafka1");
     Path log = logDir.resolve(FOO);
     for (String suffix : List.of(".log", ".index", ".timeindex")) {
@@ -312,7 +312,7 @@ class RecordsAccountedForTest {
     String[] others = {sample.broker("kafka2").toString(), sample.broker("kafka3").toString()};
     says(
         run(status, logDir.toString(), others[0], others[1], "-p", FOO),
-        status == 0 ? "consistent" : "offsets 0 to 5");
+        status == 0 ? "consistent" : "no segment holds them");
   }
 
   /** A broker that starts trims the leader epochs to its first segment. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.CopyDoubts;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.account.CompactedLogStart;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.check.account.PartitionAccount;
@@ -102,7 +103,13 @@ final class PartitionCheckup {
                 .orElse(null)
             : null;
     Optional<Replica> opened =
-        ReplicaOpener.open(source, configuration.isTiered(), notes, failures);
+        ReplicaOpener.openListed(
+            source,
+            PartitionDirectory.list(source.view(), source.directory()),
+            configuration.isTiered(),
+            CompactedLogStart.isOnlyCompacted(configuration),
+            notes,
+            failures);
     if (opened.isEmpty()) {
       return new CheckedPartition(
           source.partition().toString(), topicId, null, List.of(), 0, notes);

@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * Offsets that the leader epochs show to be in the log, below the first segment here. Either tiered
@@ -41,6 +42,12 @@ record EarlierOffsets(
             ? Availability.of(isTiered.get(), true)
             : Availability.of(stored.orElse(-1) == 0, !mayBeTiered);
     return Optional.of(new EarlierOffsets(first, localStartOffset, remote, logStarts.isPresent()));
+  }
+
+  /** Whether a leftover begins among these offsets. Those of earlier deletions prove nothing. */
+  boolean areRenamedIn(PartitionDirectory directory) {
+    return directory.leftoverSegments().stream()
+        .anyMatch(each -> firstOffset <= each.baseOffset() && each.baseOffset() < localStartOffset);
   }
 
   /**

@@ -60,6 +60,7 @@ public final class ReplicaOpener {
         source,
         PartitionDirectory.list(source.view(), source.directory()),
         isTiered,
+        false,
         notes,
         failures);
   }
@@ -68,15 +69,17 @@ public final class ReplicaOpener {
    * As above, for a caller that has just listed the directory.
    *
    * @param listing empty if the directory has vanished
+   * @param isOnlyCompacted whether the topic's settings show that it has no retention
    */
   public static Optional<Replica> openListed(
       ReplicaSource source,
       Optional<PartitionDirectory> listing,
       Optional<Boolean> isTiered,
+      boolean isOnlyCompacted,
       List<NotExamined> notes,
       List<String> failures)
       throws IOException {
-    return open(source, listing, isTiered, false, notes, failures);
+    return open(source, listing, isTiered, isOnlyCompacted, false, notes, failures);
   }
 
   /**
@@ -97,13 +100,14 @@ public final class ReplicaOpener {
       List<NotExamined> notes,
       List<String> failures)
       throws IOException {
-    return open(source, listing, Optional.empty(), true, notes, failures);
+    return open(source, listing, Optional.empty(), false, true, notes, failures);
   }
 
   private static Optional<Replica> open(
       ReplicaSource source,
       Optional<PartitionDirectory> firstListing,
       Optional<Boolean> isTiered,
+      boolean isOnlyCompacted,
       boolean isLean,
       List<NotExamined> notes,
       List<String> failures)
@@ -146,6 +150,7 @@ public final class ReplicaOpener {
               describe(
                   source,
                   isTiered,
+                  isOnlyCompacted,
                   isLean,
                   latest,
                   latest.entries().equals(directory.get().entries())
@@ -175,9 +180,14 @@ public final class ReplicaOpener {
     }
   }
 
-  /** Whether no segment came, went or was replaced between two listings. */
+  /**
+   * Whether no segment came, went or was replaced between two listings. A listing that overlaps a
+   * replacement can have the new log beside an old segment's index, which would end that log early.
+   */
   public static boolean hasSameSegments(PartitionDirectory a, PartitionDirectory b) {
-    return a == b || keys(a).equals(keys(b));
+    return a == b
+        || (keys(a).equals(keys(b))
+            && SegmentOpener.orphanedBaseOffsets(a).equals(SegmentOpener.orphanedBaseOffsets(b)));
   }
 
   private static List<String> keys(PartitionDirectory directory) {
@@ -192,6 +202,7 @@ public final class ReplicaOpener {
   private static Replica describe(
       ReplicaSource source,
       Optional<Boolean> isTiered,
+      boolean isOnlyCompacted,
       boolean isLean,
       PartitionDirectory directory,
       SegmentsAtStart atStart,
@@ -224,12 +235,11 @@ public final class ReplicaOpener {
     Optional<EarlierOffsets> earlier = EarlierOffsets.of(source, firstOffset, epochs, isTiered);
     // A segment of which only indexes are there is named already.
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
-      // The files that a pass of the cleaner leaves never begin below the first segment.
-      boolean isDeleting =
-          logDir.isInUse()
-              && directory.leftoverSegments().stream()
-                  .anyMatch(leftover -> leftover.baseOffset() < firstOffset);
-      earlier.ifPresent(offsets -> ofAbsentSegments.add(offsets.note(source.name(), isDeleting)));
+      boolean mayBeDeleting = logDir.isInUse() && !isOnlyCompacted;
+      earlier.ifPresent(
+          offsets ->
+              ofAbsentSegments.add(
+                  offsets.note(source.name(), mayBeDeleting && offsets.areRenamedIn(directory))));
     }
     List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
     Inventory inventory =

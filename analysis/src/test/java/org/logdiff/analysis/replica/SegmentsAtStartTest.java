@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * Every stage at which a crash can stop a cleaning or a split: the segments that are compared are
@@ -180,18 +182,45 @@ class SegmentsAtStartTest {
     return stage;
   }
 
+  /**
+   * A listing of a running broker's directory can see some files before a rename, and some after.
+   */
+  @Test
+  void aListingWithTheIndexOfAMergedSegmentIsMadeAgain() throws IOException {
+    Path directory = written(ONE, "torn");
+    Path index = Files.createFile(directory.resolve(name(4, "index")));
+    Optional<PartitionDirectory> torn = PartitionDirectory.list(EvidenceView.shared(), directory);
+    Files.delete(index);
+
+    try (Replica replica =
+        ReplicaOpener.openListed(
+                sourceOf(directory),
+                torn,
+                Optional.empty(),
+                true,
+                new ArrayList<>(),
+                new ArrayList<>())
+            .orElseThrow()) {
+      assertEquals(
+          replica.segments().get(1).baseOffset(),
+          replica.segments().get(0).extent().nextBaseOffset());
+    }
+  }
+
   private static String name(long base, String suffix) {
     return "%020d.%s".formatted(base, suffix);
   }
 
   private static Replica open(Path directory, List<NotExamined> notes) throws IOException {
-    ReplicaSource source =
-        new ReplicaSource(
-            "kafka1",
-            LogDir.unknown(EvidenceView.shared(), directory.getParent()),
-            directory,
-            TopicPartition.parse("foo-0").orElseThrow());
-    return ReplicaOpener.open(source, notes, new ArrayList<>()).orElseThrow();
+    return ReplicaOpener.open(sourceOf(directory), notes, new ArrayList<>()).orElseThrow();
+  }
+
+  private static ReplicaSource sourceOf(Path directory) {
+    return new ReplicaSource(
+        "kafka1",
+        LogDir.unknown(EvidenceView.shared(), directory.getParent()),
+        directory,
+        TopicPartition.parse("foo-0").orElseThrow());
   }
 
   private static Map<Long, byte[]> logs(Replica replica) throws IOException {

@@ -2,7 +2,9 @@ package org.logdiff.analysis.check.account;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.NotExamined;
@@ -16,6 +18,12 @@ import org.logdiff.analysis.report.NotExamined;
  */
 public final class CompactedLogStart {
   private CompactedLogStart() {}
+
+  /** Whether the topic is known to have no retention now. */
+  public static boolean isOnlyCompacted(TopicConfiguration topic) {
+    ReplicaConfig now = topic.last(Optional.empty());
+    return now.value(ConfigKey.CLEANUP_POLICY).isKnown() && !now.isDeleted();
+  }
 
   /** Whether no retention explains why the first segment begins above offset 0. */
   static boolean isUnexplained(Replica replica, TopicConfiguration topic) {

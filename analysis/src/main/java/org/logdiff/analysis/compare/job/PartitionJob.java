@@ -478,6 +478,7 @@ public final class PartitionJob {
                 source,
                 Optional.ofNullable(listings.get(source)),
                 configuration.isTiered(),
+                CompactedLogStart.isOnlyCompacted(configuration),
                 notes,
                 failures)
             .map(
