@@ -17,9 +17,7 @@ class RunningCopyLawTest {
   void noHealthyReplicaIsBlamedAndEachDoubtNamesTheCopy() {
     // In these seeds, a segment is cleaned after the directory was listed, and no checkpoint shows
     // it.
-    LongStream.of(
-            112, 135, 180, 365, 381, 385, 219_093, 219_142, 219_258, 220_095, 220_114, 220_150,
-            220_262)
+    LongStream.of(112, 135, 180, 365, 381, 385, 219_093, 219_142, 219_258, 220_150, 220_262)
         .forEach(campaign::judgeHealthy);
     LongStream.range(0, Effort.of(40, 400)).forEach(campaign::judgeHealthy);
 

@@ -106,7 +106,10 @@ public final class CopyDoubts {
       long segment = LogFileName.parse(file).offset().orElseThrow();
       return limitsOf(own).merged().contains(segment)
           ? Optional.empty()
-          : Optional.of(limitsOf(own).mayBeReplaced(segment) ? doubted(finding, own) : finding);
+          : Optional.of(
+              limitsOf(own).mayBeReplaced(replicas.get(own), segment)
+                  ? doubted(finding, own)
+                  : finding);
     }
     int torn = tornReplica(finding, own);
     return Optional.of(torn < 0 ? finding : doubted(finding, torn));

@@ -55,11 +55,17 @@ public record CopyLimits(
    */
   public static CopyLimits of(Replica replica, boolean isCompacted, List<Replica> all)
       throws IOException {
-    return isCompacted
-            || replica.cleanedTo().isPresent()
-            || all.stream().anyMatch(other -> other.cleanedTo().isPresent())
-        ? ofCompacted(replica)
-        : NONE;
+    if (isCompacted || replica.cleanedTo().isPresent()) {
+      return ofCompacted(replica);
+    }
+    if (all.stream().noneMatch(other -> other.cleanedTo().isPresent())) {
+      return NONE;
+    }
+    // This replica has no checkpoint of the cleaner, but a first pass can have changed its files.
+    CopyLimits own = ofCompacted(replica);
+    return own.laterPass() == LaterPass.SHOWN
+        ? own
+        : new CopyLimits(own.replacedBelow(), List.of(), LaterPass.NO_SIGN, List.of());
   }
 
   private static CopyLimits ofCompacted(Replica replica) throws IOException {
@@ -170,8 +176,8 @@ public record CopyLimits(
   }
 
   /** Whether the indexes of a segment can be of another pass than the logs that they describe. */
-  public boolean mayBeReplaced(long baseOffset) {
-    return baseOffset < replacedBelow || laterPass == LaterPass.POSSIBLE;
+  public boolean mayBeReplaced(Replica replica, long baseOffset) throws IOException {
+    return baseOffset < replacedBelow || hasCompactedEnd(replica);
   }
 
   /** Whether the log was being written, and its last segment is compacted. */
