@@ -56,7 +56,8 @@ final class Operator {
   final Set<String> exportedTopics = new HashSet<>();
 
   /**
-   * The commands that have produced records of those topics, without the folders of their files.
+   * The commands that have produced records of a recreated topic, without the folders of their
+   * files.
    */
   final Set<String> produced = new HashSet<>();
 

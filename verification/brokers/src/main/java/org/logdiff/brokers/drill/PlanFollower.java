@@ -321,8 +321,7 @@ final class PlanFollower {
 
   /** "Skip this step if another plan has produced these records already." */
   private boolean isProducedAlready(String command) {
-    return operator.exportedTopics.stream()
-            .anyMatch(topic -> command.contains(" --topic " + topic + " "))
+    return scene.carriedOut.contains("create-topic")
         && command.contains("kafka-console-producer")
         && !operator.produced.add(command.replaceAll("\\S*/", ""));
   }
