@@ -27,6 +27,8 @@ class RunningCopyLawTest {
 
   @Test
   void afterATrueLossThePlanForTheSecondCopyHasARepair() {
+    // In this seed, one answer of the operator leaves only an ABORT of which no file has a trace.
+    campaign.judgeFaulty(221_153);
     LongStream.range(0, Effort.of(48, 300)).forEach(campaign::judgeFaulty);
 
     assertEquals(List.of(), campaign.violations);

@@ -220,7 +220,7 @@ final class ValueFindings {
     if (event instanceof MissedTombstone.Removed gone) {
       return tombstones.inferred(key, judgement, gone.tombstone()).with(all);
     }
-    if (event instanceof MissedAbort.Event missed) {
+    if (event instanceof MissedAbort.Event missed && !missed.aborts().isEmpty()) {
       return new MisledCleanerFindings(context, transactions)
           .finding(cases, missed.aborts().get(0))
           .with(all);

@@ -188,7 +188,7 @@ public final class MissedAbort implements Cause {
 
     @Override
     public Optional<Object> sharedFinding(int replica) {
-      return Optional.of(List.of(replica, aborts.get(0).producerId()));
+      return aborts.stream().findFirst().map(abort -> List.of(replica, abort.producerId()));
     }
 
     /** The aborted record had an offset, as a tombstone would have had. */
