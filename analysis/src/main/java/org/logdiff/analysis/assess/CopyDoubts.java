@@ -200,9 +200,8 @@ public final class CopyDoubts {
     if (copy.laterPass() == LaterPass.SHOWN) {
       return isOnReplica || !hadOutage;
     }
-    // One pass cannot remove a tombstone or a marker together with the records that it ends. But
-    // the
-    // marker of a transaction that is still open in the copy can be beyond the copy's end.
+    // One pass cannot remove a tombstone or a marker together with the records that it ends.
+    // But the marker of a transaction that is open in the copy can be beyond the copy's end.
     boolean needsTwoPasses =
         !isOnReplica
             && finding.kind() != FindingKind.LOST_END_MARKER

@@ -120,14 +120,18 @@ final class ExportWords {
                 + (waits
                     ? ""
                     : " The producer prints an error for a record that fails, but exits with 0.");
+    // The plan of start for the same broker can have this step too.
+    String once =
+        step.isForDeletedTopics()
+            ? "Skip this step if another plan has produced these records already. "
+            : "";
     return new AdviceBuilder("Produce the records that are still wanted")
-        .say(effect, commands)
+        .say(once + effect, commands)
         .risk(
             step.isForDeletedTopics()
                 ? "The consumer groups lost their offsets with the topic. They begin where"
                     + " auto.offset.reset says, and may process records a second time. If the new"
                     + " topic already has records, the old records override their keys' values."
-                    + " Skip this step if another plan has produced these records already."
                 : "These records are appended to the topic, so they override newer values of"
                     + " their keys. Consumers that have already read them get them again.");
   }
