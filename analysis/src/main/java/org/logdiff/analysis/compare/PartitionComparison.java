@@ -128,7 +128,7 @@ public final class PartitionComparison implements AutoCloseable {
                 evidence.survey().events,
                 evidence.survey().byProducer,
                 evidence.survey().nobody)
-            .findings(context.replicas(), context.ranges(), ofIndexes));
+            .findings(context.replicas(), context.ranges(), notes, ofIndexes));
     draft.addNotes(ofIndexes);
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,8 +25,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
 /**
- * Opens a replica: all segments first, then the directory is listed again. If a broker has changed
- * the set of segments meanwhile, it is opened anew, up to three times.
+ * Opens a replica: all segments first, then their transaction indexes and the producer snapshots.
+ * After each of these steps the directory is listed again. If a broker has changed the segments
+ * meanwhile, the replica is opened anew, up to three times.
  */
 public final class ReplicaOpener {
   static final int TRIES = 3;
@@ -131,13 +133,7 @@ public final class ReplicaOpener {
             isWhole && again.isPresent() && hasSameSegments(directory.get(), again.get());
         if (isSame || attempt == TRIES) {
           if (!isSame) {
-            found.add(
-                open(
-                    source,
-                    "segments that were created or deleted while they were opened",
-                    "a broker is changing "
-                        + Shown.path(source.directory())
-                        + "; read a copy, or stop the broker"));
+            found.add(changing(source));
           }
           if (segments.isEmpty()) {
             found.add(open(source, Shown.path(source.directory()), "holds no .log file"));
@@ -146,6 +142,7 @@ public final class ReplicaOpener {
           }
           // A transaction index may have been made since the first listing.
           PartitionDirectory latest = isSame ? again.get() : directory.get();
+          List<String> unread = new ArrayList<>();
           Replica replica =
               describe(
                   source,
@@ -158,9 +155,16 @@ public final class ReplicaOpener {
                       : SegmentsAtStart.of(latest),
                   segments,
                   found,
-                  failures);
-          notes.addAll(found);
-          return Optional.of(replica);
+                  unread);
+          boolean isReplaced = isSame && !isLean && hasLostSegment(latest);
+          if (!isReplaced || attempt == TRIES) {
+            if (isReplaced) {
+              found.add(changing(source));
+            }
+            notes.addAll(found);
+            failures.addAll(unread);
+            return Optional.of(replica);
+          }
         }
       } catch (IOException | RuntimeException e) {
         close(segments);
@@ -168,6 +172,27 @@ public final class ReplicaOpener {
       }
       close(segments);
     }
+  }
+
+  /**
+   * Whether a broker has deleted or replaced a listed segment. An open log stays readable then, but
+   * the path of its transaction index leads to no file, or to the index of the new segment. Kafka
+   * renames the log before the indexes ({@code LogSegment.changeFileSuffixes}, 4.4).
+   */
+  private static boolean hasLostSegment(PartitionDirectory listed) throws IOException {
+    Optional<PartitionDirectory> now = PartitionDirectory.list(listed.view(), listed.path());
+    return now.isEmpty()
+        || (now.get() != listed && !new HashSet<>(keys(now.get())).containsAll(keys(listed)));
+  }
+
+  private static NotExamined changing(ReplicaSource source) {
+    return open(
+            source,
+            "segments that were created or deleted while they were opened",
+            "a broker is changing "
+                + Shown.path(source.directory())
+                + "; read a copy, or stop the broker")
+        .withCause(NotExamined.Cause.CHANGING_SEGMENTS);
   }
 
   private static NotExamined open(ReplicaSource source, String what, String why) {

@@ -60,7 +60,9 @@ public record NotExamined(
     /** The broker whose start was simulated is running. */
     BROKER_RUNS,
     /** An index of an active segment was read only as far as its entries. */
-    PREALLOCATED_SPACE
+    PREALLOCATED_SPACE,
+    /** A broker replaced segments while they were opened, so an index may not belong to its log. */
+    CHANGING_SEGMENTS
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

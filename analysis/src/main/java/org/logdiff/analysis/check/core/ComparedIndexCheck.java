@@ -65,10 +65,14 @@ public final class ComparedIndexCheck {
   }
 
   /**
+   * @param earlier the notes from opening the replicas
    * @param notes takes what could not be examined
    */
   public List<Finding> findings(
-      List<Replica> replicas, List<ReplicaRange> ranges, List<NotExamined> notes)
+      List<Replica> replicas,
+      List<ReplicaRange> ranges,
+      List<NotExamined> earlier,
+      List<NotExamined> notes)
       throws IOException {
     aborts = events.hasAborts() ? new ComparedAborts(events, ranges) : null;
     List<Finding> all = new ArrayList<>();
@@ -82,6 +86,7 @@ public final class ComparedIndexCheck {
       Replica replica = replicas.get(r);
       gapIn(r, replica).ifPresent(notes::add);
       if (!replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
+          || wasChanging(replica, earlier)
           || (!events.hasAborts() && replica.abortedTransactions().isEmpty())) {
         continue;
       }
@@ -107,6 +112,14 @@ public final class ComparedIndexCheck {
       }
     }
     return all;
+  }
+
+  private static boolean wasChanging(Replica replica, List<NotExamined> notes) {
+    return notes.stream()
+        .anyMatch(
+            note ->
+                note.has(NotExamined.Cause.CHANGING_SEGMENTS)
+                    && replica.name().equals(note.replica()));
   }
 
   /** What the evidence does not show of an index that matters. The first screen has these notes. */
