@@ -19,6 +19,8 @@ class RunningCopyLawTest {
     // it.
     LongStream.of(112, 135, 180, 365, 381, 385, 219_093, 219_142, 219_258, 220_150, 220_262)
         .forEach(campaign::judgeHealthy);
+    LongStream.of(221_041, 221_051, 221_055, 221_078, 221_109, 221_121)
+        .forEach(campaign::judgeHealthy);
     LongStream.range(0, Effort.of(40, 400)).forEach(campaign::judgeHealthy);
 
     assertEquals(List.of(), campaign.violations);

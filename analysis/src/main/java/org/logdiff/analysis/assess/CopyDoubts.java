@@ -45,12 +45,20 @@ public final class CopyDoubts {
   /** By replica; null until a finding asks. */
   private final Boolean[] isStuck;
 
+  /** Likewise, because the answer takes a read of the last segment. */
+  private final Boolean[] showsPass;
+
   /** What is known of the replicas, by their numbers, apart from their files. */
   public interface Cluster {
     Cluster UNKNOWN = new Cluster() {};
 
     /** Whether an outage is shown in which the replica can have missed a record above an offset. */
     default boolean hadOutageAbove(int replica, long offset) throws IOException {
+      return false;
+    }
+
+    /** Whether a transaction that is open in its copy begins at or below an offset. */
+    default boolean isOpenAt(int replica, long offset) {
       return false;
     }
 
@@ -69,6 +77,7 @@ public final class CopyDoubts {
     this.cluster = cluster;
     limits = new CopyLimits[replicas.size()];
     isStuck = new Boolean[replicas.size()];
+    showsPass = new Boolean[replicas.size()];
   }
 
   public CopyLimits limitsOf(int replica) throws IOException {
@@ -144,24 +153,55 @@ public final class CopyDoubts {
     }
     // If no replica has the missing record, the finding rests on an earlier one that others lack.
     if ((isMissed && !isOnReplica) || finding.kind() == FindingKind.DISPUTED_VALUE) {
-      return offset < 0 || numberOf(record.orElseThrow().replica()) < 0
-          ? -1
-          : tornWitness(offset, hadOutage);
+      if (offset < 0 || numberOf(record.orElseThrow().replica()) < 0) {
+        return -1;
+      }
+      int torn = tornWitness(offset, hadOutage);
+      // A replica that ends before the missing marker has only the other copies for evidence.
+      return torn < 0 && own >= 0 && !hadOutage && liesBeyondEnd(finding, own)
+          ? tornExhibit(finding)
+          : torn;
     }
-    for (int r = 0; own < 0 && r < replicas.size(); r++) {
-      String name = replicas.get(r).name();
-      boolean isShown = limitsOf(r).laterPass() == LaterPass.SHOWN;
-      if (isShown && finding.exhibits().stream().anyMatch(each -> name.equals(each.replica()))) {
+    return own < 0 ? tornExhibit(finding) : -1;
+  }
+
+  private boolean liesBeyondEnd(Finding finding, int own) {
+    return finding.candidateOffsets().stream()
+        .allMatch(each -> each.first() >= replicas.get(own).logEndOffset());
+  }
+
+  /** A replica that the finding cites, and whose cleaner worked during the copy; -1 for none. */
+  private int tornExhibit(Finding finding) throws IOException {
+    for (int r = 0; r < replicas.size(); r++) {
+      Replica replica = replicas.get(r);
+      if (showsPass(r)
+          && finding.exhibits().stream().anyMatch(each -> replica.name().equals(each.replica()))) {
         return r;
       }
       // The marker can have been written, and the cleaner have passed, after the log was copied.
       if (finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
           && finding.offset() != null
-          && limitsOf(r).mayBeCleanedLater(replicas.get(r), finding.offset())) {
+          && ((showsPass(r) && replica.covers(finding.offset()))
+              || limitsOf(r).mayBeCleanedLater(replica, finding.offset()))) {
         return r;
       }
     }
     return -1;
+  }
+
+  /**
+   * Whether the cleaner has worked during the copy. A compacted last segment shows that too, unless
+   * its replica was away and has fetched that segment.
+   */
+  private boolean showsPass(int number) throws IOException {
+    if (showsPass[number] == null) {
+      CopyLimits own = limitsOf(number);
+      showsPass[number] =
+          own.laterPass() == LaterPass.SHOWN
+              || (own.hasCompactedEnd(replicas.get(number))
+                  && !cluster.hadOutageAbove(number, own.replacedBelow()));
+    }
+    return showsPass[number];
   }
 
   /** A replica that was never away and has the record too leaves the copy as the only cause. */
@@ -197,14 +237,14 @@ public final class CopyDoubts {
     boolean isLack =
         (KindTable.of(finding).lack() != Lack.NONE && KindMeaning.asksWhoIsCorrect(finding))
             || finding.kind() == FindingKind.MISSING_SEGMENT;
-    if (copy.laterPass() == LaterPass.SHOWN) {
+    if (showsPass(own)) {
       return isOnReplica || !hadOutage;
     }
     // One pass cannot remove a tombstone or a marker together with the records that it ends.
     // But the marker of a transaction that is open in the copy can be beyond the copy's end.
     boolean needsTwoPasses =
         !isOnReplica
-            && finding.kind() != FindingKind.LOST_END_MARKER
+            && !isOfOpenTransaction(finding, own)
             && KindMeaning.of(finding).isWorsenedByCompaction()
             && missing.stream().allMatch(each -> each.last() < copy.replacedBelow());
     return isLack
@@ -214,6 +254,14 @@ public final class CopyDoubts {
             || (cluster.mayBeCopiedFirst(own)
                 && missing.stream()
                     .anyMatch(each -> each.last() >= replicas.get(own).logEndOffset())));
+  }
+
+  private boolean isOfOpenTransaction(Finding finding, int own) {
+    return finding.kind() == FindingKind.LOST_END_MARKER
+        || (KindTable.of(finding).lack().isMarker()
+            && finding.exhibits().stream()
+                .limit(1)
+                .anyMatch(each -> each.offset() != null && cluster.isOpenAt(own, each.offset())));
   }
 
   /** One of the replicas without the record at an offset, unless any of them vouches for that. */
@@ -239,17 +287,12 @@ public final class CopyDoubts {
     return false;
   }
 
-  /**
-   * An outage outweighs a pass of the cleaner that no file shows. A compacted last segment shows
-   * the pass, unless its replica was away and has fetched that segment.
-   */
+  /** An outage outweighs a pass of the cleaner that no file shows. */
   private boolean mayLack(int replica, OffsetRange offsets, boolean hadOutage) throws IOException {
     CopyLimits own = limitsOf(replica);
     return own.maySkip(offsets)
-        || own.laterPass() == LaterPass.SHOWN
-        || (own.laterPass() == LaterPass.POSSIBLE && !hadOutage)
-        || (own.hasCompactedEnd(replicas.get(replica))
-            && !cluster.hadOutageAbove(replica, offsets.first()));
+        || showsPass(replica)
+        || (own.laterPass() == LaterPass.POSSIBLE && !hadOutage);
   }
 
   private boolean isOnAnyReplica(long offset) throws IOException {

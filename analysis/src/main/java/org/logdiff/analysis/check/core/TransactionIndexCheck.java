@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
@@ -416,6 +417,11 @@ public final class TransactionIndexCheck implements BatchCheck {
             .draft(
                 FindingKind.TORN_TAIL,
                 "the log ends before an ABORT marker that its transaction index lists")
+            .detail(
+                Detail.NONE.with(
+                    Detail.Fact.MAY_BE_OF_RUNNING_COPY,
+                    Copying.ofFileAhead(findings.context().replica(), entry.in().file())
+                        == Copying.MAY_EXPLAIN))
             .at(entry.entry().lastOffset())
             .observed("an entry says: " + entry.text())
             .exhibit(

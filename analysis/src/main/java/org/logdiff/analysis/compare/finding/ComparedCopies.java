@@ -33,6 +33,11 @@ public record ComparedCopies(PartitionEvidence evidence) implements CopyDoubts.C
   }
 
   @Override
+  public boolean isOpenAt(int replica, long offset) {
+    return evidence.context().lastStableOffsets()[replica] <= offset;
+  }
+
+  @Override
   public boolean mayBeCopiedFirst(int number) {
     return evidence.context().ranges().get(number).wasReadEarlier()
         || (evidence.context().replicas().get(number).copy().stillRuns()

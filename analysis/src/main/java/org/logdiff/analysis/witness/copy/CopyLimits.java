@@ -117,17 +117,19 @@ public record CopyLimits(
   /**
    * Whether offsets are missing in the last segment. A cleaner leaves the active segment alone. So
    * that segment has rolled after the directory was listed, unless the broker has fetched it from a
-   * compacted log.
+   * compacted log. The offsets of a damaged batch do not count as missing.
    */
   private static boolean isLastSegmentCompacted(Replica replica, long fromOffset)
       throws IOException {
-    long next =
-        Math.max(fromOffset, replica.segments().get(replica.segments().size() - 1).baseOffset());
+    long baseOffset = replica.segments().get(replica.segments().size() - 1).baseOffset();
+    long next = Math.max(fromOffset, baseOffset);
+    long nextPosition = next == baseOffset ? 0 : Long.MAX_VALUE;
     Batches batches = new Batches(replica, next);
     for (SegmentCursor batch = batches.next(); batch != null; batch = batches.next()) {
-      if (next + batch.recordsCount() <= batch.lastOffset()) {
+      if (batch.position() <= nextPosition && next + batch.recordsCount() <= batch.lastOffset()) {
         return true;
       }
+      nextPosition = batch.position() + batch.length();
       next = batch.lastOffset() + 1;
     }
     return false;
