@@ -8,6 +8,9 @@ import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 
 /** A value that a replica has which was in sync all the time was never deleted. */
 class UndeletedValuesTest {
@@ -88,12 +91,31 @@ class UndeletedValuesTest {
    */
   @Test
   void oneThatEndsEarlierMayStillGetTheTombstone() {
-    History inSync = History.history("k=v");
-    Aftermath copiedEarlier = History.history("k=v | cut 2 | k=- | j=v | clean 1 3").replay();
+    PartitionReport report = ofEarlierCopy("k=v");
+
+    assertEquals(List.of(), ComparedHistory.findings(report));
+    assertEquals(Verdict.CONSISTENT, report.verdict());
+  }
+
+  /** A lost segment leaves the same files, and Kafka's default keeps a tombstone for a day. */
+  @Test
+  void aTombstoneBetweenTwoCopiesExcusesNothingUnlessItsRetentionIsShort() {
+    PartitionReport report = ofEarlierCopy("properties | k=v");
+
+    assertEquals(List.of(), ComparedHistory.findings(report));
+    assertEquals(Verdict.UNDETERMINED, report.verdict());
     assertEquals(
-        List.of(),
-        ComparedHistory.findings(
-            ComparedHistory.report(copiedEarlier, NotedHistory.noted(inSync))));
+        List.of("kafka1", "kafka3"),
+        report.notExamined().stream()
+            .filter(note -> note.leavesVerdictOpen() && note.why().contains("delete.retention.ms"))
+            .map(NotExamined::replica)
+            .toList());
+  }
+
+  /** Replica 2 is copied first, and has a value that the others lack. */
+  private static PartitionReport ofEarlierCopy(String byMetadata) {
+    Aftermath files = History.history("k=v | cut 2 | k=- | j=v | clean 1 3").replay();
+    return ComparedHistory.report(files, NotedHistory.noted(History.history(byMetadata)));
   }
 
   /** What the metadata says of the cluster is true. */

@@ -57,7 +57,11 @@ public final class CauseSearch {
     int holderInSync = evidence.tombstones().holderInSync(difference);
     Tombstone tombstone = evidence.tombstones().find(inquiry, holderInSync >= 0);
     if (tombstone instanceof Tombstone.Undetermined open) {
-      inquiry.add(difference.judgement().replica(), Support.ORDINARY, open.doubt());
+      if (open.doubt() == Doubt.NEEDS_SHORT_RETENTION) {
+        inquiry.addForLosers(Support.ORDINARY, open.doubt());
+      } else {
+        inquiry.add(difference.judgement().replica(), Support.ORDINARY, open.doubt());
+      }
     }
     for (Cause cause : causes) {
       tombstone.presentTo(cause, inquiry);

@@ -11,6 +11,12 @@ import org.logdiff.analysis.report.NotExamined;
 public enum Doubt implements ReplicaEvent {
   /** The replica will still fetch the tombstone, or will discard its log. This needs no note. */
   CATCHES_UP(NotExamined.Cause.OTHER, null),
+  /** Only a tombstone that came and went between two copies would excuse the losers. */
+  NEEDS_SHORT_RETENTION(
+      NotExamined.Cause.OTHER,
+      "it lacks a value that an earlier copy of another replica has, so it may have lost records."
+          + " A later tombstone explains that only if delete.retention.ms is shorter than the time"
+          + " between the copies. Copy this broker first and the others after it, and compare again"),
   /** The value lies where the losers are damaged or lack a segment, which has its own finding. */
   LOST_WITH_DAMAGE(NotExamined.Cause.OTHER, null),
   BEYOND_PARTING(

@@ -12,6 +12,7 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.replica.BrokerCopy;
 import org.logdiff.analysis.replica.Copying;
 import org.logdiff.analysis.replica.key.CatchUp;
@@ -214,7 +215,7 @@ public final class TombstoneSearch {
     FindingKind kind = FindingKind.LOST_TOMBSTONE;
     if (!place.beyond().isEmpty()) {
       CatchUp catchUp = new CatchUp(context.ranges());
-      Optional<Doubt> doubt = doubtBeyondLogEnd(difference, place, catchUp);
+      Optional<Doubt> doubt = doubtBeyondLogEnd(difference, loser, place, catchUp);
       if (doubt.isPresent()) {
         return doubt.map(Tombstone.Undetermined::new);
       }
@@ -232,13 +233,14 @@ public final class TombstoneSearch {
 
   /** Why a tombstone that can have been beyond the holder's log end offset may do no harm. */
   private Optional<Doubt> doubtBeyondLogEnd(
-      Difference difference, TombstonePlace place, CatchUp catchUp) {
+      Difference difference, int loser, TombstonePlace place, CatchUp catchUp) {
     int holder = difference.holder();
     long offset = difference.offset();
     ReplicaRange range = context.ranges().get(holder);
     boolean isOnlyBeyond = place.within().isEmpty();
     if (range.wasReadEarlier()) {
-      return Optional.of(Doubt.CATCHES_UP)
+      return Optional.of(
+              isProbablyKeptBetween(holder, loser) ? Doubt.NEEDS_SHORT_RETENTION : Doubt.CATCHES_UP)
           .filter(any -> isOnlyBeyond || context.receivedAllSince(holder, offset));
     }
     if (!catchUp.hasSource(holder, offset, place.beyond().ranges().get(0).first())) {
@@ -303,6 +305,26 @@ public final class TombstoneSearch {
                 .keepsAllBetween(fromMs, untilMs + BrokerCopy.ONE_COPYING_MS)
         ? Math.min(end, context.ranges().get(holder).end())
         : end;
+  }
+
+  /**
+   * The same by the likely value, such as Kafka's default, which a properties file can have
+   * lowered. Copies without the files' times are taken to be of one round.
+   */
+  private boolean isProbablyKeptBetween(int holder, int loser) {
+    long fromMs = Copying.lastAppendMs(context.replicas().get(holder));
+    long untilMs = Copying.lastAppendMs(context.replicas().get(loser));
+    boolean hasTimes = fromMs >= 0 && untilMs >= 0;
+    ClusterWord cluster = context.cluster();
+    long presentMs =
+        cluster
+            .configuration()
+            .last(context.replicas().get(loser).nodeId())
+            .longValue(ConfigKey.DELETE_RETENTION_MS);
+    return hasTimes
+        ? untilMs - fromMs + BrokerCopy.ONE_COPYING_MS
+            < cluster.deleteRetention().likelyMs(fromMs, untilMs).orElse(presentMs)
+        : BrokerCopy.ONE_COPYING_MS < presentMs;
   }
 
   /**

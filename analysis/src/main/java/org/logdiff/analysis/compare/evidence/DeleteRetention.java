@@ -109,6 +109,13 @@ public final class DeleteRetention {
     return untilMs - fromMs < between(fromMs, untilMs).provenMs();
   }
 
+  /** The most likely value between two times; empty if no history of the topic is given. */
+  public OptionalLong likelyMs(long fromMs, long untilMs) {
+    return periods.isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(between(fromMs, untilMs).ms());
+  }
+
   /** Whether the metadata shows that an absence ended before anything could be removed in it. */
   public boolean rulesOut(ClusterWord.Absence absence) {
     return absence.isShorterThan(during(absence).provenMs());
