@@ -285,7 +285,8 @@ public final class Assessment {
                     .toList());
   }
 
-  private boolean lacksUnlessMiscopied(AssessedReplica replica) {
+  /** Whether a finding names the replica, although an incomplete copy would explain it too. */
+  public boolean lacksUnlessMiscopied(AssessedReplica replica) {
     return findings().stream()
         .anyMatch(each -> each.mayBeOfIncompleteCopy() && replica.name().equals(each.replica()));
   }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
@@ -16,16 +17,30 @@ import org.logdiff.analysis.replica.BrokerId;
  */
 public record Leaders(Assessment assessment) {
 
-  /** The sources of a rebuild; without any, those against which no more than a doubt speaks. */
+  /**
+   * The sources of a rebuild. Without any, the replicas with the least against them. The leadership
+   * moves before a doubted fault is checked, so a replica with such a fault is a candidate only if
+   * the fault of another is not in doubt.
+   */
   public List<AssessedReplica> candidates() {
-    return !assessment.sources().isEmpty()
-        ? assessment.sources()
-        : assessment.replicas().stream()
-            .filter(
-                replica ->
-                    replica.state() == ReplicaState.NOT_RULED_OUT
-                        || replica.state() == ReplicaState.IN_DOUBT)
-            .toList();
+    if (!assessment.sources().isEmpty()) {
+      return assessment.sources();
+    }
+    return Stream.<Predicate<AssessedReplica>>of(
+            each -> isInDoubt(each) && !assessment.lacksUnlessMiscopied(each),
+            each ->
+                each.state() == ReplicaState.COPY_INCOMPLETE
+                    && !assessment.lacksUnlessMiscopied(each),
+            each -> isInDoubt(each) && !assessment.lacking().isEmpty())
+        .map(fits -> assessment.replicas().stream().filter(fits).toList())
+        .filter(some -> !some.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private static boolean isInDoubt(AssessedReplica replica) {
+    return replica.state() == ReplicaState.NOT_RULED_OUT
+        || replica.state() == ReplicaState.IN_DOUBT;
   }
 
   /** Whether one of them could be elected now, as far as is known. */
