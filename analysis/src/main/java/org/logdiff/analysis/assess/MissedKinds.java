@@ -80,6 +80,16 @@ public final class MissedKinds {
         .anyMatch(fault -> fault.event() == LifeEvent.CRASH_RECOVERY);
   }
 
+  /** Whether the replica of a missed record may have lost a segment instead. */
+  public static boolean isMissedOrLostWithSegment(Finding finding) {
+    return kind(finding.kind()).isPresent()
+        && !finding.mayBeOfIncompleteCopy()
+        && finding.readings().stream()
+            .filter(cause -> cause.replica() == null || cause.replica().equals(finding.replica()))
+            .flatMap(cause -> cause.faults().stream())
+            .anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT);
+  }
+
   public static boolean mayBeTombstone(Finding finding) {
     return choice(finding).filter(MissedKinds::mayBeTombstone).isPresent();
   }

@@ -590,6 +590,10 @@ public final class Causes {
               + " may be a "
               + choice.get());
     }
+    if (open.isEmpty() && grave.stream().anyMatch(MissedKinds::isMissedOrLostWithSegment)) {
+      return Optional.of(
+          "the files show which broker is wrong, but it may have lost a segment instead, so check its disk");
+    }
     if (open.isEmpty() && grave.stream().anyMatch(MissedKinds::isMissedOrReopened)) {
       return Optional.of(
           "the files show which replica is wrong, but not "
