@@ -584,15 +584,18 @@ class EveryViewTest {
     OldCluster.assertSays(cluster.screen("--plan"), "missed 1 tombstone in invoices-0.");
   }
 
-  /** In each sample, broker 2's cleaner has removed the values that the other brokers serve. */
+  /**
+   * In each sample, broker 2's cleaner has removed the values that the other brokers serve. If no
+   * aborted record is left, a lost segment fits the files too.
+   */
   @ParameterizedTest
   @CsvSource({
-    "lost-abort-marker-tv2-killed, 0",
-    "lost-abort-marker-tv2-killed-cleaned, 2",
-    "vanished-abort-tv2-killed-cleaned, 1"
+    "lost-abort-marker-tv2-killed, 0, removed",
+    "lost-abort-marker-tv2-killed-cleaned, 2, removed",
+    "vanished-abort-tv2-killed-cleaned, 1, probably removed"
   })
-  void everyViewCountsTheCommittedValuesThatACleanerHasRemoved(String sample, int count)
-      throws IOException {
+  void everyViewCountsTheCommittedValuesThatACleanerHasRemoved(
+      String sample, int count, String verb) throws IOException {
     SamplePartition partition = SamplePartition.of(Samples.named(sample), "foo-0");
     for (String view :
         List.of(
@@ -602,7 +605,9 @@ class EveryViewTest {
             partition.run("compare", "--markdown=-"),
             partition.run("shell", "-c", "finding 1"))) {
       assertEquals(
-          count > 0, view.contains("Its cleaner has removed " + count + " committed value"), view);
+          count > 0,
+          view.contains("Its cleaner has " + verb + " " + count + " committed value"),
+          view);
     }
     assertEquals(
         count,

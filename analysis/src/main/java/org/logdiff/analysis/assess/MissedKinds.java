@@ -83,7 +83,6 @@ public final class MissedKinds {
   /** Whether the replica of a missed record may have lost a segment instead. */
   public static boolean isMissedOrLostWithSegment(Finding finding) {
     return kind(finding.kind()).isPresent()
-        && !finding.mayBeOfIncompleteCopy()
         && finding.readings().stream()
             .filter(cause -> cause.replica() == null || cause.replica().equals(finding.replica()))
             .flatMap(cause -> cause.faults().stream())

@@ -410,7 +410,7 @@ public final class Causes {
             && findings.stream().anyMatch(each -> MissedKinds.choice(each.finding()).isPresent());
     return account.filter(own -> !own.isProven() || isOnlyKindOpen).isPresent()
             && partitionsWithoutCause().isEmpty()
-        ? joined(Stream.of(assumptionsOfCorrect(), assumedCrash(), assumedCopy()))
+        ? joined(Stream.of(assumptionsOfCorrect(), assumedCrash(), assumedCopy(), rivalSegment()))
         : certainty();
   }
 
@@ -467,7 +467,9 @@ public final class Causes {
 
   /** The {@link #certainty}, if the files fit more than one cause or "correct" is not proven. */
   private Optional<String> doubt() {
-    return joined(Stream.of(openCause(), assumptionsOfCorrect(), assumedCrash(), assumedCopy()));
+    return joined(
+        Stream.of(
+            openCause(), assumptionsOfCorrect(), assumedCrash(), assumedCopy(), rivalSegment()));
   }
 
   private static Optional<String> joined(Stream<Optional<String>> clauses) {
@@ -491,6 +493,16 @@ public final class Causes {
             any ->
                 (areAll ? "" : "in " + Phrases.partitionsInShort(partitions) + ", ")
                     + "the copy alone does not prove a fault on the broker");
+  }
+
+  /** The repair is the same under both causes, but a lost segment points to the broker's disk. */
+  private Optional<String> rivalSegment() {
+    return causes.stream()
+        .filter(Causes::isGrave)
+        .flatMap(cause -> cause.findings().stream())
+        .filter(placed -> MissedKinds.isMissedOrLostWithSegment(placed.finding()))
+        .findAny()
+        .map(any -> "a lost segment on the same broker fits the files too");
   }
 
   private Optional<String> assumedCrash() {
@@ -589,10 +601,6 @@ public final class Causes {
               + (grave.size() > 1 ? "a missing record" : "the missing record")
               + " may be a "
               + choice.get());
-    }
-    if (open.isEmpty() && grave.stream().anyMatch(MissedKinds::isMissedOrLostWithSegment)) {
-      return Optional.of(
-          "the files show which broker is wrong, but it may have lost a segment instead, so check its disk");
     }
     if (open.isEmpty() && grave.stream().anyMatch(MissedKinds::isMissedOrReopened)) {
       return Optional.of(

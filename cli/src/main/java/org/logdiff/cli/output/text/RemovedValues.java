@@ -39,7 +39,12 @@ public record RemovedValues(List<PlacedFinding> findings) {
   /** False if they were removed for this reason only under the most likely cause. */
   public boolean isProven() {
     return PlacedFinding.areProven(findings)
-        && findings.stream().allMatch(each -> MissedKinds.choice(each.finding()).isEmpty());
+        && findings.stream()
+            .map(PlacedFinding::finding)
+            .allMatch(
+                each ->
+                    MissedKinds.choice(each).isEmpty()
+                        && !MissedKinds.isMissedOrLostWithSegment(each));
   }
 
   /** As in {@code probably removed 2 committed values}. */
