@@ -38,7 +38,9 @@ record KeyRepairWords(Subject subject) {
         .say("Save the keys that differ, from whole copies.", saving)
         .ifFails(
             "If the file is incomplete, or its values are outdated, repeat the save on the backup"
-                + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
+                + (saving.text().contains("--also-decided") ? "." : ", with --also-decided.")
+                // The backup has no metadata log, which may be what decides the keys.
+                + " If you gave slim copies, use whole copies of the same log dirs instead.")
         .say(
             "Check that it has saved "
                 + (keys == 1 ? "the key" : "all " + keys + " keys")
