@@ -145,6 +145,8 @@ public final class Comparison {
                 each ->
                     !each.assessment().findings().isEmpty()
                         || each.assessment().isPausedByPlan()
+                        || each.assessment().replicas().stream()
+                            .anyMatch(each.assessment()::mustBeCopiedFirst)
                         || !StartOrder.behind(each.assessment()).isEmpty())
             .toList());
   }

@@ -47,7 +47,7 @@ public final class ComparedHistory {
   }
 
   /** As {@link #report(Aftermath, Change)}, with all that the run says. */
-  static ComparisonReport compare(Aftermath aftermath, Change change) {
+  public static ComparisonReport compare(Aftermath aftermath, Change change) {
     try (RamDirectory directory = new RamDirectory()) {
       List<Path> logDirs = ReplicaWriter.write(aftermath, directory.path());
       change.apply(logDirs);

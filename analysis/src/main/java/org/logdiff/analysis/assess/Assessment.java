@@ -417,6 +417,14 @@ public final class Assessment {
         .anyMatch(note -> note.has(NotExamined.Cause.UNREADABLE_REPLICA));
   }
 
+  /** Whether a replica lacks values, and must be copied before the others to show why. */
+  public boolean mustBeCopiedFirst(AssessedReplica replica) {
+    return facts.comparison().notExamined().stream()
+        .anyMatch(
+            note ->
+                note.has(NotExamined.Cause.COPIED_LATER) && replica.name().equals(note.replica()));
+  }
+
   /** Whether something was not examined that could change the verdict. */
   public boolean hasGaps() {
     return facts.comparison().notExamined().stream()

@@ -89,6 +89,9 @@ final class PartitionPlanner {
       ofNeededRecords();
       ofFindings.addAll(finding -> !(awaitsNewCopy && isTorn(finding)));
     }
+    assessment.replicas().stream()
+        .filter(assessment::mustBeCopiedFirst)
+        .forEach(replica -> actions.add(COPY_AGAIN, replica, List.of())); // copied later
     assessment.facts().command().open().forEach(this::ofOpenTransaction);
     endEarlierPause();
     holdTopicOperator();

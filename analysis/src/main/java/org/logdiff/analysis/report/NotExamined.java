@@ -62,7 +62,9 @@ public record NotExamined(
     /** An index of an active segment was read only as far as its entries. */
     PREALLOCATED_SPACE,
     /** A broker replaced segments while they were opened, so an index may not belong to its log. */
-    CHANGING_SEGMENTS
+    CHANGING_SEGMENTS,
+    /** The replica lacks a value, and only a copy that is taken before the others can show why. */
+    COPIED_LATER
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

@@ -17,9 +17,12 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.plan.Leaders;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Reading;
 
 /** The leadership moves before a doubted fault is checked, so the move must suit both answers. */
@@ -68,6 +71,18 @@ class NextLeaderLawTest {
             new StatedPartition(
                 doubted(finding(LOST_TOMBSTONE, "k2"), "k1"),
                 doubted(finding(UNEXPLAINED_LOSS, "k3"), "k3"))));
+  }
+
+  @Test
+  void aReplicaThatWasCopiedTooLateGetsAStepAndIsNoCandidate() {
+    StatedPartition alone = new StatedPartition().withGap("k2", NotExamined.Cause.COPIED_LATER);
+
+    assertEquals("k1 k3", candidates(alone));
+    assertEquals(
+        List.of("Copy k2 before the others, and compare foo-0 again"),
+        Planner.resultOf(alone.assess().facts()).plan().actions().stream()
+            .map(action -> PlanWords.of(action).title())
+            .toList());
   }
 
   private static String candidates(StatedPartition partition) {

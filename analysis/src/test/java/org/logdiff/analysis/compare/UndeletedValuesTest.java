@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.ComparedHistory;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
@@ -91,7 +93,7 @@ class UndeletedValuesTest {
    */
   @Test
   void oneThatEndsEarlierMayStillGetTheTombstone() {
-    PartitionReport report = ofEarlierCopy("k=v");
+    PartitionReport report = ofEarlierCopy("k=v").partitions().get(0);
 
     assertEquals(List.of(), ComparedHistory.findings(report));
     assertEquals(Verdict.CONSISTENT, report.verdict());
@@ -100,7 +102,8 @@ class UndeletedValuesTest {
   /** A lost segment leaves the same files, and Kafka's default keeps a tombstone for a day. */
   @Test
   void aTombstoneBetweenTwoCopiesExcusesNothingUnlessItsRetentionIsShort() {
-    PartitionReport report = ofEarlierCopy("properties | k=v");
+    ComparisonReport whole = ofEarlierCopy("properties | k=v");
+    PartitionReport report = whole.partitions().get(0);
 
     assertEquals(List.of(), ComparedHistory.findings(report));
     assertEquals(Verdict.UNDETERMINED, report.verdict());
@@ -110,12 +113,17 @@ class UndeletedValuesTest {
             .filter(note -> note.leavesVerdictOpen() && note.why().contains("delete.retention.ms"))
             .map(NotExamined::replica)
             .toList());
+    assertEquals(
+        List.of("copy-again", "copy-again"),
+        Comparison.resultOf(whole).plan().actions().stream()
+            .map(each -> each.type().id())
+            .toList());
   }
 
   /** Replica 2 is copied first, and has a value that the others lack. */
-  private static PartitionReport ofEarlierCopy(String byMetadata) {
+  private static ComparisonReport ofEarlierCopy(String byMetadata) {
     Aftermath files = History.history("k=v | cut 2 | k=- | j=v | clean 1 3").replay();
-    return ComparedHistory.report(files, NotedHistory.noted(History.history(byMetadata)));
+    return ComparedHistory.compare(files, NotedHistory.noted(History.history(byMetadata)));
   }
 
   /** What the metadata says of the cluster is true. */

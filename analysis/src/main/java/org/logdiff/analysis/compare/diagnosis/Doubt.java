@@ -13,7 +13,7 @@ public enum Doubt implements ReplicaEvent {
   CATCHES_UP(NotExamined.Cause.OTHER, null),
   /** Only a tombstone that came and went between two copies would excuse the losers. */
   NEEDS_SHORT_RETENTION(
-      NotExamined.Cause.OTHER,
+      NotExamined.Cause.COPIED_LATER,
       "it lacks a value that an earlier copy of another replica has, so it may have lost records."
           + " A later tombstone explains that only if delete.retention.ms is shorter than the time"
           + " between the copies. Copy this broker first and the others after it, and compare again"),

@@ -299,7 +299,30 @@ record ClusterWords(Subject subject) {
     return target.replica() == null || target.replica().name().equals(finding.replica());
   }
 
+  private static boolean mustBeCopiedFirst(Target target) {
+    return target.replica() != null && target.assessment().mustBeCopiedFirst(target.replica());
+  }
+
+  private String copyFirst() {
+    return "In %s, %s may have lost values that an earlier copy of another replica has. Copy %s first and the others afterwards, and follow the plan of that comparison."
+        .formatted(
+            subject.partitions(ClusterWords::mustBeCopiedFirst),
+            subject.broker(),
+            subject.broker());
+  }
+
   private Advice copyAgain() {
+    if (subject.targets().stream()
+        .allMatch(each -> mustBeCopiedFirst(each) && each.findings().isEmpty())) {
+      return new AdviceBuilder(
+              "Copy "
+                  + subject.broker()
+                  + " before the others, and compare "
+                  + subject.partitions()
+                  + " again")
+          .say(copyFirst())
+          .build();
+    }
     List<String> files =
         subject.targets().stream()
             .flatMap(
@@ -349,6 +372,7 @@ record ClusterWords(Subject subject) {
             subject.targets().stream().allMatch(each -> each.assessment().isCompared())
                 ? "The steps up to the backup are safe either way. Do them first, so that the cleaner cannot change a new copy."
                 : "If it is confirmed, compare all replicas. That plan has the repair.")
+        .sayIf(subject.targets().stream().anyMatch(ClusterWords::mustBeCopiedFirst), copyFirst())
         .build();
   }
 
