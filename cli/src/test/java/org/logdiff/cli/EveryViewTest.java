@@ -616,6 +616,9 @@ class EveryViewTest {
             .at("/losses/0/facts/removedValues/count")
             .asInt());
     assertEquals(count > 0, partition.run("clean").contains("Removed: an aborted"));
+    assertEquals(
+        verb.startsWith("probably"),
+        partition.run("compare").contains("a lost segment on the same broker"));
   }
 
   @Test

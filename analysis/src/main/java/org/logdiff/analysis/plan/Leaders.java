@@ -18,9 +18,9 @@ import org.logdiff.analysis.replica.BrokerId;
 public record Leaders(Assessment assessment) {
 
   /**
-   * The sources of a rebuild. Without any, the replicas with the least against them. The leadership
-   * moves before a doubted fault is checked, so a replica with such a fault is a candidate only if
-   * the fault of another is not in doubt.
+   * The sources of a rebuild. Without any, the replicas that no finding names, and of those first
+   * the ones whose copies are whole. The leadership moves before a doubted fault is checked. So a
+   * replica with such a fault comes last, and only if another replica is wrong or probably wrong.
    */
   public List<AssessedReplica> candidates() {
     if (!assessment.sources().isEmpty()) {

@@ -308,8 +308,9 @@ public final class TombstoneSearch {
   }
 
   /**
-   * The same by the likely value, such as Kafka's default, which a properties file can have
-   * lowered. Copies without the files' times are taken to be of one round.
+   * Whether a tombstone that was written after the holder's copy would probably still be in the
+   * loser's copy. This can rest on Kafka's default, so it may only leave the verdict open. Copies
+   * without the files' times are assumed to be minutes apart.
    */
   private boolean isProbablyKeptBetween(int holder, int loser) {
     long fromMs = Copying.lastAppendMs(context.replicas().get(holder));
