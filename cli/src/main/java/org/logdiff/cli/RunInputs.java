@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.words.OutputArguments;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.GivenInputs;
 import picocli.CommandLine.Model.ArgSpec;
@@ -66,7 +67,8 @@ final class RunInputs {
                         command, name -> CommandTree.command(name, console).getCommandSpec())
                     .findOption(option)
                 != null,
-        console.brokerNames()::count);
+        console.brokerNames()::count,
+        () -> !SlimCopies.of(console.view()).isEmpty());
   }
 
   /** A report that replaces the file of --known would mute this run's findings in the next one. */

@@ -428,7 +428,10 @@ class BrokerLogsOptionTest {
       }
       compare.add(copy.toString());
     }
-    assertDecided(console(1, compare).out());
+    String report = console(1, compare).out();
+    assertDecided(report);
+    // The log dirs from which the keys are saved lack those lines.
+    assertTrue(report.contains(" --broker-logs \\\"${TEXT_LOGS:?}"), report);
   }
 
   /** The directory that a reassignment has left is no deleted topic. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,12 @@ class OperationsTest {
       Pattern.compile(
           "(^|\\. )If [^.]*, (use --|(copy|move|delete|type) [^.]*instead)"
               + "|(^|\\. )((Give|Simulate) [^.]*log dirs after --beside|Add the log dirs|Remove those)");
+
+  /** A program or an option. The operator's answers fill a placeholder, so no command has them. */
+  private static final Pattern TYPED =
+      Pattern.compile(
+          "logdiff (check|clean|collect|explain|export|key|risk|salvage|start|txns|usage)\\b"
+              + "|kafka-[a-z-]+\\.sh|(?<![\\w-])--(?!no-unclean-election|cannot-answer)[a-z][a-z-]+");
 
   private static final Sample SAMPLE = Samples.named("lost-tombstone");
 
@@ -103,6 +110,12 @@ class OperationsTest {
           ASKS_FOR_ANOTHER_COMMAND.matcher(instruction.get("text").asText()).find(),
           () -> "the sentence asks for another command than its own: " + instruction);
     }
+    JsonNode commands = instruction.path("commands");
+    for (MatchResult named : TYPED.matcher(instruction.get("text").asText()).results().toList()) {
+      assertTrue(
+          commands.isEmpty() || commands.toString().contains(named.group()),
+          () -> "the commands lack the " + named.group() + " of their sentence: " + instruction);
+    }
   }
 
   @Test
@@ -112,6 +125,8 @@ class OperationsTest {
             "{'text': 'Move it:', 'commands': ['(cd $BROKER_LOG_DIR && mv foo-0 /backup)']}",
             "{'text': 'Move it:', 'hosts': {'scope': 'stopped'}, 'commands': ['(cd $BROKER_LOG_DIR && mv foo-0 /backup)']}",
             "{'text': 'Give the other log dirs after --beside:', 'commands': ['logdiff start DIR']}",
+            "{'text': 'Copy it. logdiff export reads the copy:', 'commands': ['cp -a foo-0 copy']}",
+            "{'text': 'Export it, also with --latest:', 'commands': ['logdiff export DIR']}",
             "{'text': 'If it is running, copy them instead:', 'commands': ['true']}")) {
       JsonNode step =
           new ObjectMapper()
@@ -138,7 +153,7 @@ class OperationsTest {
             "8 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-on-disk"));
     assertEquals(
-        List.of("4 wait-until-directory-dropped kafka2=2", "7 wait-until-in-isr kafka2=2"),
+        List.of("5 wait-until-directory-dropped kafka2=2", "8 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-by-reassignment"));
     assertEquals(
         "replicas", step(report, "save-copies").at("/instructions/0/hosts/scope").asText());

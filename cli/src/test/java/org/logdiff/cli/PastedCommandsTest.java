@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,74 @@ class PastedCommandsTest {
       assertNotEquals(2, Program.run(pasted.console, arguments), () -> each + pasted.err());
       assertFalse(pasted.out().isEmpty(), each);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost-tombstone, key user-17",
+    "stuck-lso-tv2-killed, check --verbose",
+    "stuck-lso-tv2-killed, txns --open --plan",
+    "healthy-transactions-tv0, txns --aborted",
+    "healthy-transactions-tv0, txns --transactional-id slow",
+    "last-surviving-tombstone, risk --verbose",
+    "lost-abort-marker-tv2-killed, compare --verbose"
+  })
+  void noCommandThatNeedsTheValuesGetsSlimCopies(String sample, String command) throws Exception {
+    List<Path> slim = SlimRuns.collect(Samples.named(sample).brokers(), folder);
+
+    String text = printed(command, slim);
+
+    Pattern needsValues = Pattern.compile("^ +logdiff (clean |export |.*--disputed-keys )");
+    List<String> printed = text.lines().filter(needsValues.asPredicate()).toList();
+    assertFalse(printed.isEmpty(), text);
+    assertEquals(List.of(), commandsWithInputs(String.join("\n", printed)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost-abort-marker-tv2-killed, --plan",
+    "lost-tombstone-and-abort-zookeeper, --plan",
+    "lost-tombstone-and-abort-zookeeper, --plan --away 2 --no-unclean-election"
+  })
+  void thePlanForSlimCopiesSavesTheSameKeysFromWholeOnes(String name, String options)
+      throws Exception {
+    Path whole = copy(name);
+    List<Path> brokers = Samples.named(name).brokers();
+
+    String ofWhole = savedBy(printed(options, brokers), "", "whole");
+    String ofSlim =
+        savedBy(
+            printed(options, SlimRuns.collect(brokers, folder)),
+            "WHOLE_COPIES=" + Shell.path(whole) + "; ",
+            "slim");
+
+    assertTrue(ofWhole.contains("\"proposal\""), ofWhole);
+    assertEquals(ofWhole, ofSlim);
+  }
+
+  private static String printed(String command, List<Path> evidence) {
+    return run(
+            TestConsole.pipe(),
+            Stream.concat(Stream.of(command.split(" ")), evidence.stream().map(Path::toString))
+                .toArray(String[]::new))
+        .out();
+  }
+
+  private String savedBy(String plan, String variables, String prefix) throws Exception {
+    String saving =
+        plan.lines()
+            .filter(line -> line.contains("--disputed-keys disputed-values.jsonl"))
+            .findFirst()
+            .orElseThrow();
+    Path files = Files.createDirectory(folder.resolve(prefix));
+    run(
+        TestConsole.pipe(),
+        Stream.of(split(variables + saving))
+            .map(
+                word ->
+                    word.matches("[\\w-]+\\.(jsonl|sh)") ? files.resolve(word).toString() : word)
+            .toArray(String[]::new));
+    return Files.readString(files.resolve("disputed-values.jsonl"));
   }
 
   @ParameterizedTest
@@ -191,7 +260,8 @@ class PastedCommandsTest {
                 new GivenInputs.Option("--no-unclean-election", null),
                 new GivenInputs.Option(GivenInputs.OF_COPIES, "down")),
             (command, option) -> true,
-            () -> 3);
+            () -> 3,
+            () -> false);
 
     assertEquals(repeated + "--no-unclean-election", inputs.statementsForCluster());
     assertEquals(
@@ -206,7 +276,8 @@ class PastedCommandsTest {
             List.of(),
             List.of(new GivenInputs.Option(GivenInputs.CLUSTER, "[::1]:9092")),
             (command, option) -> !command.equals("clean"),
-            () -> 0);
+            () -> 0,
+            () -> false);
 
     assertEquals(
         "logdiff --bootstrap-server '[::1]:9092'",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,10 +61,20 @@ final class SlimRuns {
     // The command that answers a plan's question repeats the directories or archives that were
     // given.
     String withoutPaths = run.out.replaceAll("(?<= )/\\S+/kafka\\d(\\.tar\\.zst)? ", "");
-    JsonNode document = new ObjectMapper().readTree(withoutPaths);
+    // Only the save of the keys may differ. PastedCommandsTest compares the files that it writes.
+    String withOneSave =
+        withoutPaths.replaceAll("(?m)\"logdiff .*--disputed-keys disputed-values.*\"", "\"SAVE\"");
+    JsonNode document = new ObjectMapper().readTree(withOneSave);
+    document.findValues("steps").forEach(SlimRuns::dropCopying);
     List<String> said = new ArrayList<>(List.of("status " + run.status));
     fields.forEach(
         field -> document.findValues(field).forEach(value -> said.add(field + " " + value)));
     return said;
+  }
+
+  private static void dropCopying(JsonNode steps) {
+    if (steps instanceof ArrayNode all) {
+      all.removeIf(step -> step.path("text").asText().contains(" WHOLE_COPIES."));
+    }
   }
 }

@@ -150,7 +150,7 @@ class TopicExportTest {
         JsonRun.of("salvage", old, "--out", temporary + "/new/events-0")
             .at("/stepsWithoutDowntime/0/instructions/0/commands/0")
             .asText();
-    assertTrue(command.startsWith("logdiff export " + old + " "), command);
+    assertTrue(command.startsWith("logdiff export ${OLD_DIRS-} " + old + " "), command);
     assertTrue(
         command.endsWith("--topic events --skip-open --as kcat --out events-export/"), command);
   }

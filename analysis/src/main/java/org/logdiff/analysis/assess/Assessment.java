@@ -3,12 +3,15 @@ package org.logdiff.analysis.assess;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.brokerlog.CollectedLines;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.replica.BrokerCopy.Presence;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
@@ -102,9 +105,19 @@ public final class Assessment {
   }
 
   public boolean isOfSlimCopy() {
+    return slimCopies().findAny().isPresent();
+  }
+
+  /** Whether a slim copy has lines of the brokers' text logs, which a copied log dir lacks. */
+  public boolean hasCollectedLogLines() {
+    return slimCopies().anyMatch(each -> each.manifest().files().containsKey(CollectedLines.FILE));
+  }
+
+  private Stream<SlimCopy> slimCopies() {
     return replicas.stream()
         .map(AssessedReplica::directory)
-        .anyMatch(each -> each != null && facts.copies().holding(each).isPresent());
+        .filter(Objects::nonNull)
+        .flatMap(each -> facts.copies().standingFor(each).stream());
   }
 
   public boolean isCompared() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.words.Command;
@@ -17,7 +18,7 @@ import org.logdiff.analysis.plan.words.Shell;
 public final class GivenInputs {
   /** Leaves the placeholders in place, as under {@code --redact}. */
   public static final GivenInputs UNKNOWN =
-      new GivenInputs(List.of(), List.of(), (command, option) -> false, () -> 0);
+      new GivenInputs(List.of(), List.of(), (command, option) -> false, () -> 0, () -> false);
 
   /** The option that names a running cluster. */
   public static final String CLUSTER = "--bootstrap-server";
@@ -36,10 +37,14 @@ public final class GivenInputs {
   /** Its file is an input like the directories, so the JSON and the scripts do not name it. */
   public static final String KNOWN = "--known";
 
+  /** The commands that refuse a slim copy. */
+  private static final List<String> NEED_VALUES = List.of("clean", "export");
+
   private final List<String> directories;
   private final List<Option> options;
   private final BiPredicate<String, String> takes;
   private final IntSupplier brokers;
+  private final BooleanSupplier areSlim;
 
   /**
    * An option that says where the evidence is, or how to read it.
@@ -62,21 +67,24 @@ public final class GivenInputs {
   /**
    * @param takes whether the command of a name has an option
    * @param brokers how many brokers the run has found in the directories so far
+   * @param areSlim whether the run has found a slim copy among them
    */
   public GivenInputs(
       List<String> directories,
       List<Option> options,
       BiPredicate<String, String> takes,
-      IntSupplier brokers) {
+      IntSupplier brokers,
+      BooleanSupplier areSlim) {
     this.directories = List.copyOf(directories);
     this.options = List.copyOf(options);
     this.takes = takes;
     this.brokers = brokers;
+    this.areSlim = areSlim;
   }
 
   /** The same inputs, for a caller that has counted their brokers itself. */
   public GivenInputs ofBrokers(int count) {
-    return new GivenInputs(directories, options, takes, () -> count);
+    return new GivenInputs(directories, options, takes, () -> count, areSlim);
   }
 
   /**
@@ -90,7 +98,11 @@ public final class GivenInputs {
             .map(word -> word.split("=", 2))
             .map(parts -> new Option(parts[0], parts.length == 1 ? null : parts[1]))
             .toList();
-    return new GivenInputs(directories, read, takes, brokers);
+    return new GivenInputs(directories, read, takes, brokers, areSlim);
+  }
+
+  public boolean areSlim() {
+    return areSlim.getAsBoolean();
   }
 
   List<String> directories() {
@@ -101,7 +113,7 @@ public final class GivenInputs {
   public Pasted in(Command general) {
     Command command = stating(general);
     List<String> parts = new ArrayList<>(command.parts());
-    int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
+    int place = placeOfEvidence(parts);
     boolean hasCluster = hasCluster();
     String name = nameOf(command);
     if (place < 0 || (directories.isEmpty() && !hasCluster)) {
@@ -116,7 +128,14 @@ public final class GivenInputs {
                 ? List.of()
                 : directories.stream().map(Shell::path).toList());
     Optional<String> note = Optional.empty();
-    if (!fetches && directories.isEmpty()) {
+    if (placeholder.equals(Command.WHOLE_COPIES)) {
+      inputs = new ArrayList<>(List.of(placeholder));
+    } else if (areSlim() && NEED_VALUES.contains(name)) {
+      inputs = new ArrayList<>(List.of(placeholder));
+      note =
+          Optional.of(
+              "For " + placeholder + " give the brokers' log dirs, or whole copies of them.");
+    } else if (!fetches && directories.isEmpty()) {
       inputs.add(placeholder);
       note = Optional.of("For " + placeholder + " give the brokers' log dirs, or copies of them.");
     } else if (!fetches && placeholder.equals(Command.ALL_BROKERS) && brokers.getAsInt() < 2) {
@@ -140,7 +159,7 @@ public final class GivenInputs {
    */
   public Command stating(Command command) {
     List<String> parts = new ArrayList<>(command.parts());
-    int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
+    int place = placeOfEvidence(parts);
     boolean fetches = parts.get(0).startsWith("logdiff") && has(command, CLUSTER + " \"$");
     if (place < 0 && !fetches && !parts.get(0).equals("logdiff start")) {
       return command;
@@ -168,6 +187,14 @@ public final class GivenInputs {
     }
     parts.addAll(Math.max(place, 1) + 1, stated);
     return command.withParts(parts);
+  }
+
+  /** The index of the part that stands for directories; -1 if there is none. */
+  private static int placeOfEvidence(List<String> parts) {
+    return Stream.of(Command.DIRS, Command.ALL_BROKERS, Command.WHOLE_COPIES)
+        .mapToInt(parts::indexOf)
+        .max()
+        .orElseThrow();
   }
 
   /** Unlike a node id, the name of a directory means nothing to a run on other files. */

@@ -88,8 +88,8 @@ final class TimeoutSection {
     } else {
       Abort last = withRecords.get(withRecords.size() - 1);
       recovery(
-          isFetched
-              ? List.of("DIR", "-p " + Shell.word(last.partition()))
+          isFetched || page.isOfSlimCopies()
+              ? List.of(isFetched ? "DIR" : Command.DIRS, "-p " + Shell.word(last.partition()))
               : List.of(Shell.path(last.directory())),
           new OffsetRange(last.data().firstOffset(), last.data().lastOffset()),
           last.data().producerId(),

@@ -104,10 +104,16 @@ public record Advice(
     return Stream.concat(instructions.stream(), undo.stream()).toList();
   }
 
-  /** The same advice, in which one instruction begins with further sentences. */
+  /**
+   * The same advice, in which one instruction begins with further sentences. If it has commands,
+   * the sentences stand before it, because they are not about those commands.
+   */
   Advice beginning(int index, String sentences) {
     List<Instruction> all = new ArrayList<>(instructions);
     Instruction own = all.get(index);
+    if (!own.commands.isEmpty()) {
+      return inserting(index, new Instruction(sentences, List.of()));
+    }
     all.set(
         index, new Instruction(sentences + " " + own.text, own.commands, own.hosts, own.logDir));
     return new Advice(title, all, risk, spelledOut, undo, shortTitle);

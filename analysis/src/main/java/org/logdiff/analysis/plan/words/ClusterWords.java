@@ -54,7 +54,7 @@ record ClusterWords(Subject subject) {
       case COMPARE_FIRST ->
           new AdviceBuilder("Compare " + subject.partitions() + " with the other replicas")
               .say(
-                  "One replica does not show which is correct. Give the log dirs of all brokers, and follow the plan that the comparison prints. If it finds nothing against the others, go on here.",
+                  "One replica does not show which is correct. Compare those of all brokers, and follow the plan that the comparison prints. If it finds nothing against the others, go on here.",
                   compare())
               .build();
       case COMPLETE_EVIDENCE ->
@@ -183,7 +183,7 @@ record ClusterWords(Subject subject) {
         .say(
             subject.has(FETCH_FROM_CLUSTER)
                 ? "When all replicas are in the ISR, compare again."
-                : "When all replicas are in the ISR, compare again. These paths must have the brokers' present files, and not the earlier copies."
+                : "When all replicas are in the ISR, compare again. If you compared copies, first rename those, and make new copies at these paths."
                     + (addsUnseen ? " " + unseen.placeholder() : ""),
             accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
         .ifFails(
@@ -435,10 +435,11 @@ record ClusterWords(Subject subject) {
     if (subject.alike().stream().allMatch(Action::isOnRunningBroker)) {
       return advice
           .say(
-              deadline
-                  + "The broker is running, so wait until it is in the ISR. If it makes no progress, look for a replication throttle, and for errors of the ReplicaFetcher in its log.",
+              deadline + "The broker is running, so wait until it is in the ISR.",
               TOOLS.describe(subject.topicNames()))
           .asking(WAIT_UNTIL_IN_ISR)
+          .say(
+              "If it makes no progress, look for a replication throttle, and for errors of the ReplicaFetcher in its log.")
           .build();
     }
     return advice
@@ -447,10 +448,11 @@ record ClusterWords(Subject subject) {
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .say(
-            deadline
-                + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
+            deadline + "Start it if it is stopped, and wait until it is in the ISR.",
             TOOLS.describe(subject.topicNames()))
         .asking(START, WAIT_UNTIL_IN_ISR)
+        .say(
+            "If it was there already, its copy was only older than the others: leave it running, and take new copies.")
         .build();
   }
 

@@ -20,6 +20,9 @@ public record Command(
   /** The same in a command that needs the log dirs of all brokers. */
   public static final String ALL_BROKERS = "DIR DIR...";
 
+  /** A part that takes the place of the run's slim copies in a command that needs the values. */
+  public static final String WHOLE_COPIES = "\"${WHOLE_COPIES:?}\"";
+
   private static final String CONTINUED = " \\";
 
   public Command {
@@ -62,10 +65,10 @@ public record Command(
     return new Command(others, List.of(), changesFiles, readsOtherCopies);
   }
 
-  /** The shell refuses the command unless the operator has set a variable to yes. */
-  Command onlyWith(String variable) {
+  /** The shell refuses the command unless the operator has given a variable this value. */
+  Command onlyWith(String variable, String value) {
     List<String> all = new ArrayList<>(parts);
-    all.add(0, "{ [ \"${" + variable + ":?}\" = yes ] || ! echo Not confirmed; } &&");
+    all.add(0, "{ [ \"${" + variable + ":?}\" = " + value + " ] || ! echo Not confirmed; } &&");
     List<Listing> moved =
         listings.stream()
             .map(

@@ -29,7 +29,7 @@ final class DeletedTopicWords {
     AdviceBuilder advice =
         new AdviceBuilder("Save the -delete directories of " + topic + " outside the log dirs")
             .say(
-                "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. logdiff export and logdiff salvage read them from the new folders too.",
+                "A running broker erases them a minute after the deletion, so copy them at once, in each log dir that still has some. The records can be exported or salvaged from the new folders too.",
                 onDeleted(topic, "cp -a"))
             .on(Nodes.RUNNING)
             .say(stopInstead(step.assignment()));

@@ -83,8 +83,9 @@ record DirectoryWords(Subject subject) {
     return subject
         .stopped(
             "Move " + named() + " on " + subject.broker() + " away, which has the wrong topic id")
+        .say("Check that kafka-topics.sh --describe shows another id than its partition.metadata.")
         .say(
-            "Check that kafka-topics.sh --describe shows another id than its partition.metadata. Then move it out of the log dir, and keep it.",
+            "Then move the directory out of the log dir, and keep it.",
             BrokerFiles.moveAway(subject.directories()))
         .build();
   }

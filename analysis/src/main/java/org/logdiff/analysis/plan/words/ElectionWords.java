@@ -41,12 +41,14 @@ record ElectionWords(Subject subject) {
     if (!election.toStart().isEmpty()) {
       advice
           .say(
-              "Simulate the next start, and follow that plan first if it is not safe. If that plan waits in turn for a broker that must stay stopped here, "
-                  + (TailCopies.canReplace(subject.action())
-                      ? "take this step's alternative, which --verbose shows."
-                      : "some records cannot be kept in place: read them from the copies with logdiff export, and give their finding to --known."),
+              "Simulate the next start, and follow that plan first if it is not safe.",
               BrokerFiles.SIMULATE_START)
           .asking(Operation.Type.SIMULATE_START)
+          .say(
+              "If that plan waits in turn for a broker that must stay stopped here, "
+                  + (TailCopies.canReplace(subject.action())
+                      ? "take this step's alternative, which --verbose shows."
+                      : "some records cannot be kept in place: read them from the copies with logdiff export, and give their finding to --known."))
           .say("Start " + Subject.together(election.toStart()) + ".")
           .asking(Operation.Type.START);
     }

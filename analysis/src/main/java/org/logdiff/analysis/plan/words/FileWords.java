@@ -94,8 +94,8 @@ record FileWords(Subject subject) {
               .stopped(
                   "If " + broker + " itself has the ._NAME files, move them out of its log dirs")
               .say(
-                  "They contain no Kafka data. If only your copy has them, leave the broker as it is, and delete them from the copy: find COPY -type f -name '._*' -delete. Otherwise, run this for each log dir:",
-                  BrokerFiles.moveMacFilesAway())
+                  "They contain no Kafka data. If only your copy has them, leave the broker as it is, and delete them from the copy: find COPY -type f -name '._*' -delete.")
+              .say("Otherwise, run this for each log dir.", BrokerFiles.moveMacFilesAway())
               .build();
       case MOVE_DUPLICATE_DIRECTORY -> new DirectoryWords(subject).moveDuplicate();
       case MOVE_FUTURE_DIRECTORY -> new DirectoryWords(subject).moveFuture();
@@ -133,8 +133,9 @@ record FileWords(Subject subject) {
               .say(
                   "Copy the "
                       + subject.one("directory", "directories")
-                      + " before the broker starts. A running broker erases these files within a minute (file.delete.delay.ms). logdiff export --with-deleted reads the records from the copy.",
+                      + " before the broker starts. A running broker erases these files within a minute (file.delete.delay.ms).",
                   BrokerFiles.copy(subject.directories()))
+              .say("logdiff export --with-deleted reads the records from the copy.")
               .build();
       case RESTORE_DELETED_SEGMENTS -> restoreDeletedSegments();
       case SAVE_DISCARDED_DIRECTORIES -> saveDiscardedDirectories();

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.plan.AskedEntries;
@@ -29,23 +30,42 @@ record KeyRepairWords(Subject subject) {
     long keys = keys();
     Command saving = savingCommand();
     // Other partitions may wait for the unseen replica, and the summary counts their keys too.
-    boolean mayLeaveSomeOut =
-        subject.targets().size() > 1
-            && subject.action().assessments().stream().anyMatch(each -> each.unseen().exist());
+    boolean mayLeaveSomeOut = subject.targets().size() > 1 && isAny(each -> each.unseen().exist());
     return new AdviceBuilder(
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
-        .say("Save the keys that differ, from whole copies.", saving)
+        .say(howToGetValues())
+        .say("Save the keys that differ.", saving)
         .ifFails(
             "If the file is incomplete, or its values are outdated, repeat the save on the backup"
-                + (saving.text().contains("--also-decided") ? "." : ", with --also-decided.")
-                // The backup has no metadata log, which may be what decides the keys.
-                + " If you gave slim copies, use whole copies of the same log dirs instead.")
+                + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
         .say(
             "Check that it has saved "
                 + (keys == 1 ? "the key" : "all " + keys + " keys")
                 + ", and does not call the file incomplete.")
         .build();
+  }
+
+  /**
+   * Empty unless the evidence lacks the values. The backup would not do, because the keys are
+   * decided by the comparison that saves them, and the backup has no metadata log.
+   */
+  private String howToGetValues() {
+    if (!isAny(Assessment::isOfSlimCopy)) {
+      return "";
+    }
+    return "A slim copy has no values, and the backup shows too little to decide the keys. "
+        + (isAny(Assessment::isFetched)
+            ? "So repeat your logdiff collect with --whole, into WHOLE_COPIES."
+            : "So copy each log dir that you have collected, also a controller's, to its own directory in WHOLE_COPIES. It needs the files at its top, Kafka's internal topics, and the topics that these producers write to.")
+        + (isAny(Assessment::hasCollectedLogLines)
+            ? " Copy the text logs that you have collected to another folder, and set TEXT_LOGS to it."
+            : "")
+        + " The script of --plan-script needs no such copies while all brokers run.";
+  }
+
+  private boolean isAny(Predicate<Assessment> test) {
+    return subject.action().assessments().stream().anyMatch(test);
   }
 
   Advice decide() {
@@ -164,11 +184,12 @@ record KeyRepairWords(Subject subject) {
   /** The command of this run where possible. Only a comparison has the options. */
   private Command savingCommand() {
     Premises.Answer known = known();
-    boolean writesKeys = subject.action().assessments().stream().anyMatch(Assessment::mayBeWritten);
-    String options = SAVING + (writesKeys ? " --plan-script " + SCRIPT : "");
-    if (known.commandLine().isEmpty()
+    String options = SAVING + (isAny(Assessment::mayBeWritten) ? " --plan-script " + SCRIPT : "");
+    boolean isSlim = isAny(Assessment::isOfSlimCopy);
+    if (isSlim
+        || known.commandLine().isEmpty()
         || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {
-      return Command.comparison()
+      return (isSlim ? onWholeCopies() : Command.comparison())
           .and(QUIET, options, "--also-decided")
           .andPartitions(subject.directories());
     }
@@ -177,6 +198,13 @@ record KeyRepairWords(Subject subject) {
             List.of(), false, OutputArguments.without(known.commandLine()), known.stated(), false),
         QUIET,
         options);
+  }
+
+  private Command onWholeCopies() {
+    Command comparison = Command.of("logdiff", Command.WHOLE_COPIES).onOtherCopies();
+    return isAny(Assessment::hasCollectedLogLines)
+        ? comparison.and("--broker-logs \"${TEXT_LOGS:?}\"")
+        : comparison;
   }
 
   long keys() {

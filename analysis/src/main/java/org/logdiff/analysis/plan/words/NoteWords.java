@@ -85,8 +85,10 @@ record NoteWords(Subject subject) {
                       + " checks it")
               .withConditionBelow("raise")
               .say(
-                  "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller. This shows what is set now.",
+                  "See what is set now.",
                   KafkaTools.WITH_VARIABLES.describeConfig(subject.topicNames()))
+              .say(
+                  "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller.")
               .say(
                   "If no other node runs, put log.initial.task.delay.ms=3600000 (Kafka 3.8 or later) into the broker's properties for this one start. That leaves an hour to change the settings before the first retention check. The simulation does not consider that delay, so give it the fingerprint of this finding with --known for this one start.")
               .say("If the deletion is intended, give the finding's fingerprint to --known.")
@@ -143,8 +145,9 @@ record NoteWords(Subject subject) {
                   "Do not abort it by hand: the coordinator writes the right marker by itself as soon as it can. A coordinator needs a leader and min.insync.replicas in its partition of __transaction_state, and in every partition of the transaction. Look for partitions that lack them.",
                   KafkaTools.WITH_VARIABLES.underMinIsr())
               .say(
-                  "See whether the coordinator still has the producer's transaction as Ongoing or in a Prepare state. If not, these copies are out of date: run logdiff txns on new ones.",
+                  "See whether the coordinator still has the producer's transaction as Ongoing or in a Prepare state.",
                   KafkaTools.WITH_VARIABLES.listTransactions())
+              .say("If not, these copies are out of date: run logdiff txns on new ones.")
               .build();
       case FINISH_TWO_PHASE_COMMIT ->
           note(

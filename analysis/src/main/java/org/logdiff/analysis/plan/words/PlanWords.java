@@ -37,6 +37,7 @@ public final class PlanWords {
               "OTHER_LOG_DIRS", "the other nodes' log dirs or their copies, joined by spaces",
               "SERVER_PROPERTIES", "the path of the node's properties file",
               "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
+              "WHOLE_COPIES", "a new folder for the copies from which the keys are saved",
               "BACKUP_DIR", "an absolute path outside all log dirs"));
 
   /**

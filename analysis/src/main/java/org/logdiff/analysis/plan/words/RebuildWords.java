@@ -50,6 +50,9 @@ import org.logdiff.format.TopicPartition;
 
 /** Moving leadership, and making a replica anew from the leader. */
 record RebuildWords(Subject subject) {
+  private static final int MOST_CONFIRMED_BY_NAME = 3;
+  private static final String FOR_COMPLETE_LISTS =
+      "For commands with complete replica lists, repeat the comparison with that description after --config.";
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String BATCH = "batch-";
 
@@ -211,6 +214,7 @@ record RebuildWords(Subject subject) {
             describe())
         .ifFails(
             "If the replicas are others, compare new copies, with the tool's output after --config.")
+        .sayIf(subject.has(LIST_REPLICAS_BY_HAND), FOR_COMPLETE_LISTS)
         .say(
             "Elect the new leader before any other replica catches up and copies the faults. This copies no data. Keep the earlier assignment that the tool prints."
                 + byHand("it first"),
@@ -332,7 +336,7 @@ record RebuildWords(Subject subject) {
     }
     if (!unconfirmed().isEmpty()) {
       takeOut = new ArrayList<>(takeOut);
-      takeOut.add(takeOut.remove(takeOut.size() - 1).onlyWith(confirmation()));
+      takeOut.add(takeOut.remove(takeOut.size() - 1).onlyWith(confirmation(), confirmed()));
     }
     List<Target> led =
         subject.targets().stream()
@@ -356,9 +360,18 @@ record RebuildWords(Subject subject) {
     }
     List<TopicPartition> partitions =
         subject.targets().stream().flatMap(Subject::topicPartition).toList();
-    return beforeRebuild(advice)
-        .say(subject.checks(SAME_TOPIC_ID, REPLICAS_AS_LISTED, BROKER_RUNS), describe())
+    beforeRebuild(advice);
+    if (subject.has(Provision.BROKER_MAY_BE_STOPPED)) {
+      // That check names another command.
+      advice
+          .say(subject.checks(BROKER_RUNS))
+          .say(subject.checks(SAME_TOPIC_ID, REPLICAS_AS_LISTED), describe());
+    } else {
+      advice.say(subject.checks(SAME_TOPIC_ID, REPLICAS_AS_LISTED, BROKER_RUNS), describe());
+    }
+    return advice
         .say(subject.checks(SOURCE_LEADS, MIN_ISR_HOLDS))
+        .sayIf(subject.has(LIST_REPLICAS_BY_HAND), FOR_COMPLETE_LISTS)
         .say(
             "Take " + subject.broker() + " out of the replicas." + byHand("all but its id"),
             takeOut)
@@ -391,9 +404,10 @@ record RebuildWords(Subject subject) {
     return advice
         .sayIf(
             !unconfirmed.isEmpty(),
-            "Set %s=yes only if the earlier check has confirmed %s of %s."
+            "Set %s=%s only if the earlier check has confirmed %s of %s."
                 .formatted(
                     confirmation(),
+                    confirmed(),
                     unconfirmed.size() > 1 ? "all the faults" : "the fault",
                     subject.partitions(Target::awaitsConfirmation)))
         .ifFails(
@@ -420,6 +434,16 @@ record RebuildWords(Subject subject) {
   private String confirmation() {
     Integer node = subject.action().broker().nodeId();
     return "CONFIRMED_ON_" + (node == null ? "BROKER" : node);
+  }
+
+  /**
+   * The variable's value names the partitions, so one that an earlier plan has left does not do.
+   */
+  private String confirmed() {
+    List<String> names = names(unconfirmed());
+    return names.size() <= MOST_CONFIRMED_BY_NAME
+        ? Shell.word(String.join(",", names))
+        : names.size() + "-partitions-" + Integer.toHexString(names.hashCode());
   }
 
   /** The title of a rebuild by reassignment, and what to do first about brokers that are away. */
@@ -498,7 +522,7 @@ record RebuildWords(Subject subject) {
         subject.directories().stream().filter(each -> !unconfirmed.contains(each)).toList();
     Command[] onceConfirmed =
         BrokerFiles.moveAway(unconfirmed).stream()
-            .map(each -> each.onlyWith(confirmation()))
+            .map(each -> each.onlyWith(confirmation(), confirmed()))
             .toArray(Command[]::new);
     return beforeRebuild(advice)
         .say(subject.checks(SAME_TOPIC_ID, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
@@ -657,7 +681,7 @@ record RebuildWords(Subject subject) {
         ? ""
         : " The evidence does not tell the replicas of "
             + unknown
-            + ", and a broker that a list leaves out loses its replica. Give the output of kafka-topics.sh --describe with --config for the whole commands, or fill the empty list from that output, with "
+            + ", and a broker that a list leaves out loses its replica. Fill the empty list with the replicas in the topic's description, with "
             + order
             + ".";
   }

@@ -72,11 +72,15 @@ final class RescueSaveWords {
    */
   private static void restore(List<String> written, AdviceBuilder advice) {
     advice.toUndo(
-        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. KEY is a key, or /REGEX/ for several. Set it to /^/, which matches all, only if no application has written since the backup. Either export can end with status 3, because a backup does not show the number of partitions. If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl before you run the program.",
+        "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. KEY is a key, or /REGEX/ for several. Set it to /^/, which matches all, only if no application has written since the backup. Either export can end with status 3, because a backup does not show the number of partitions. First export both states.",
         Command.of("now=" + BrokerFiles.newFolder("now"), "&&")
             .and(collect(written, "\"$now\"").parts()),
         keys("${now:?}", written).and("--out undone.jsonl"),
-        keys("${SAVED:?}", written).and("--latest", "--out replaced.jsonl"),
+        keys("${SAVED:?}", written).and("--latest", "--out replaced.jsonl"));
+    advice.toUndo(
+        "If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl.");
+    advice.toUndo(
+        "Then produce the backup's values.",
         SaveWords.GET_PROGRAM,
         SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl"));
     advice.toUndo(

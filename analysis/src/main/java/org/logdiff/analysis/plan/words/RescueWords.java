@@ -75,9 +75,10 @@ public final class RescueWords {
                 + " the records, which get new offsets and timestamps. Export before a stopped"
                 + " broker is started."
                 + (isWholeTopic
-                    ? " One export is enough for the whole topic. Add the old directories of its other partitions, if they are in other log dirs."
+                    ? " One export is enough for the whole topic. If its other partitions are in other log dirs, first set OLD_DIRS to their old directories, joined by spaces."
                     : ""),
             Command.of("logdiff export")
+                .and(isWholeTopic ? List.of("${OLD_DIRS-}") : List.of())
                 .and(replacement.export().stream().map(Shell::word).toList())
                 .and("--as kcat", "--out " + Shell.path(out)))
         .build();
@@ -108,6 +109,7 @@ public final class RescueWords {
 
   private Advice otherReplicas() {
     return new AdviceBuilder("Look at the other replicas first")
+        .say("List the replicas.", TOOLS.describe(List.of(topic)))
         .say(
             replacement
                     .nodesNotGiven()
@@ -122,8 +124,7 @@ public final class RescueWords {
                 + " Run salvage again with their log dirs after --beside. It then copies the lost"
                 + " records that they have, and prints the steps for all. Go on with this plan"
                 + " only if no other replica is left, and keep the brokers that have lost their"
-                + " replica stopped until this broker is the leader. This lists the replicas.",
-            TOOLS.describe(List.of(topic)))
+                + " replica stopped until this broker is the leader.")
         .build();
   }
 

@@ -214,13 +214,19 @@ public record SaveWords(Subject subject) {
   }
 
   static AdviceBuilder puttingTailsBack(AdviceBuilder advice) {
-    return advice.toUndo(
-        "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails. For an open transaction that was committed, export again with --isolation read_uncommitted, --producer and --offsets."
-            + NO_OTHER_WRITERS,
-        Command.of(
-            "logdiff export \"${SAVED:?}\"", "--skip-open", "--out tail.jsonl", "|| [ $? != 2 ]"),
-        GET_PROGRAM,
-        PRODUCE.and("tail.jsonl"));
+    return advice
+        .toUndo(
+            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails."
+                + NO_OTHER_WRITERS,
+            Command.of(
+                "logdiff export \"${SAVED:?}\"",
+                "--skip-open",
+                "--out tail.jsonl",
+                "|| [ $? != 2 ]"),
+            GET_PROGRAM,
+            PRODUCE.and("tail.jsonl"))
+        .toUndo(
+            "If a missing record belongs to a transaction that was open in the tail and committed afterwards, export it with --isolation read_uncommitted, --producer and --offsets, and produce that file too.");
   }
 
   Advice unrepairedLogs() {

@@ -44,15 +44,16 @@ record TransactionWords(Subject subject) {
           "If the producer has begun another transaction here in the meantime, the abort would hide its records too. "
               + subject.checks(LISTED_AS_HANGING),
           askCluster());
-      advice.say(
-          "If that run asks for --bootstrap-controller, repeat it with that option. Only if its plan has the same abort, run the abort at once.",
-          aborts(others));
+      advice.say("If that run asks for --bootstrap-controller, repeat it with that option.");
+      advice.say("Only if its plan has the same abort, run the abort at once.", aborts(others));
     }
     if (!orphaned.isEmpty()) {
       advice.say(
           "In "
               + subject.partitions(Provision.ABORT_WITHOUT_SECOND_PLAN)
-              + ", the producer can no longer reach a coordinator. Only the metadata log shows that, so logdiff txns --bootstrap-server does not confirm it. The command aborts nothing unless the transaction is still open from that offset.",
+              + ", the producer can no longer reach a coordinator. Only the metadata log shows that, so logdiff txns --bootstrap-server does not confirm it.");
+      advice.say(
+          "Abort the transaction there. The command aborts nothing unless it is still open from that offset.",
           aborts(orphaned));
     }
     advice.sayIf(
@@ -213,8 +214,10 @@ record TransactionWords(Subject subject) {
             "The producer may be running a transaction there, and may still commit it. Check that every partition of __transaction_state has a leader, and is not below min.insync.replicas. Otherwise bring back its brokers.",
             TOOLS.describe(List.of(TransactionCoordinatorLog.TOPIC)))
         .say(
-            "Then ask the running cluster, as a user who may read __transaction_state, and follow the plan that it prints. Or copy that topic again from all brokers, some minutes after the data.",
+            "Then ask the running cluster, as a user who may read __transaction_state, and follow the plan that it prints.",
             askCluster())
+        .say(
+            "Without that permission, copy __transaction_state again from all brokers, some minutes after the data.")
         .say(
             "kafka-transactions.sh find-hanging is no substitute. It also lists a healthy transaction whose coordinator is down, or whose transactional id you may not describe.")
         .build();
@@ -273,7 +276,7 @@ record TransactionWords(Subject subject) {
                 + ", and follow its plan to write the ABORT marker again; no rebuild helps")
         .brokenAt(" to write ", "That plan has you write ")
         .say(
-            "Every replica lacks the marker. Give the log dirs of all brokers, because txns first checks with the coordinator's log that the producer has no transaction running.",
+            "Every replica lacks the marker. txns needs the replicas of all brokers, because it first checks with the coordinator's log that the producer has no transaction running.",
             subject.directories().stream()
                 .map(
                     name ->

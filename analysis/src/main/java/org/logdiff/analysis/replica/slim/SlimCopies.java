@@ -82,6 +82,22 @@ public final class SlimCopies {
     return Optional.empty();
   }
 
+  /**
+   * The same, also for a path on the broker, as the results that {@code collect} stored have it.
+   */
+  public Optional<SlimCopy> standingFor(Path path) {
+    return holding(path)
+        .or(
+            () ->
+                byRoot.values().stream()
+                    .filter(copy -> path.startsWith(copy.manifest().logDir()))
+                    .findAny());
+  }
+
+  public boolean isEmpty() {
+    return byRoot.isEmpty();
+  }
+
   public boolean isRedacted(Path path) {
     return holding(path).filter(SlimCopy::isRedacted).isPresent();
   }

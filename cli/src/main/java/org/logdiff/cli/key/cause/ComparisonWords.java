@@ -277,11 +277,13 @@ public final class ComparisonWords {
     // Other advice may rest on a record that the wrong replica alone takes for committed.
     adviseOnlyPlan(answer, history.partition());
     if (!losses.isEmpty()) {
+      // clean refuses fetched replicas, also those that collect has kept.
       answer.advise(
-          "See what each broker's cleaner has done with the key:",
+          "See what each broker's cleaner has done with the key"
+              + (partition.isFetched() ? ". For LOG_DIR... give the brokers' own log dirs:" : ":"),
           Command.of(
               "logdiff clean",
-              Command.DIRS,
+              partition.isFetched() ? "LOG_DIR..." : Command.DIRS,
               selected(history.partition()),
               "--key " + argument(history.key(), keys)));
     }

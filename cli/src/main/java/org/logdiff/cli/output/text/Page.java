@@ -147,6 +147,10 @@ public final class Page {
     }
   }
 
+  public boolean isOfSlimCopies() {
+    return printable.inputs().areSlim();
+  }
+
   boolean isAtPrompt() {
     return printable.isAtPrompt();
   }

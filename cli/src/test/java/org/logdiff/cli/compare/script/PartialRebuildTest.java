@@ -145,9 +145,10 @@ class PartialRebuildTest {
         "[[rebuild-by-reassignment kafka2 [foo-0]], [rebuild-by-reassignment kafka2 [bar-0]]]",
         rebuilds.stream().map(Plan.Step::actions).toList().toString());
     assertEquals(List.of(true, false), takesOut(rebuilds, ""));
-    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_3=yes;"));
-    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_2=no;"));
-    assertEquals(List.of(true, true), takesOut(rebuilds, "CONFIRMED_ON_2=yes;"));
+    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_3=bar-0;"));
+    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_2=yes;"));
+    assertEquals(List.of(true, false), takesOut(rebuilds, "CONFIRMED_ON_2=foo-0;"));
+    assertEquals(List.of(true, true), takesOut(rebuilds, "CONFIRMED_ON_2=bar-0;"));
   }
 
   /** For each step, whether bash runs its first reassignment. */

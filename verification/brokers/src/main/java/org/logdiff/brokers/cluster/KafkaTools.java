@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -187,12 +186,11 @@ public final class KafkaTools {
 
   /** The variables that confirm a command's faults, which are staged on the brokers' own files. */
   public static Map<String, String> confirmations(String command) {
-    return Pattern.compile("CONFIRMED_ON_\\w+")
+    return Pattern.compile("(CONFIRMED_ON_\\w+):\\?}\" = '?([^' ]+)")
         .matcher(command)
         .results()
-        .map(MatchResult::group)
-        .distinct()
-        .collect(Collectors.toMap(name -> name, name -> "yes"));
+        .collect(
+            Collectors.toMap(each -> each.group(1), each -> each.group(2), (one, other) -> one));
   }
 
   /** The directory to put on the PATH. */
