@@ -72,8 +72,8 @@ final class Trials {
               RepairTrial::main),
           new Trial(
               "short-repair",
-              "",
-              "repairs three partitions by the commands that --plan prints",
+              "[slim|fetched-slim]",
+              "repairs three partitions by the commands that --plan prints, also for slim copies",
               ShortRepairTrial::main),
           new Trial(
               "wrong-outcomes",

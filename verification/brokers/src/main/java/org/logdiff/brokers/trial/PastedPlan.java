@@ -1,7 +1,10 @@
 package org.logdiff.brokers.trial;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -17,11 +20,17 @@ final class PastedPlan {
   private final Stage stage;
   private final KafkaTools tools;
   private final Path withLogdiff;
+  private final Map<String, String> deeds = new HashMap<>();
 
   PastedPlan(Stage stage, KafkaTools tools, Path launcher) {
     this.stage = stage;
     this.tools = tools;
     withLogdiff = launcher.toAbsolutePath().getParent();
+  }
+
+  /** The plan must have a sentence with these words, and the command does what it says. */
+  void at(String words, String command) {
+    deeds.put(words, command);
   }
 
   /**
@@ -33,6 +42,11 @@ final class PastedPlan {
       if (line.contains("If something goes wrong")) {
         break;
       }
+      for (String words : List.copyOf(deeds.keySet())) {
+        if (line.contains(words)) {
+          run(deeds.remove(words), 0);
+        }
+      }
       if (line.contains("Wait until it is back in the ISR")) {
         for (TopicPartition partition : partitions) {
           stage.awaitIsr(partition, 1, 2, 3);
@@ -41,6 +55,7 @@ final class PastedPlan {
         paste(line.strip());
       }
     }
+    RepairTrial.expect(Set.of(), deeds.keySet(), "the sentences that the plan lacks");
   }
 
   private void paste(String command) throws Exception {
@@ -56,7 +71,7 @@ final class PastedPlan {
     }
   }
 
-  private String run(String command, int status) throws Exception {
+  String run(String command, int status) throws Exception {
     return tools.start("unset LOGDIFF; " + command, withLogdiff).ends(status, "");
   }
 }
