@@ -60,6 +60,24 @@ class CollectCommandTest {
   @TempDir Path folder;
 
   @Test
+  void aControllerTakesTheBrokersOptionsButABrokerMustHaveThePartition() throws IOException {
+    Path broker = Samples.named("healthy").copyTo(folder).broker("kafka2");
+    Path controller = Files.createDirectory(folder.resolve("controller"));
+    Files.copy(broker.resolve("meta.properties"), controller.resolve("meta.properties"));
+    Files.move(broker.resolve("__cluster_metadata-0"), controller.resolve("__cluster_metadata-0"));
+
+    SlimRuns.Run ofController =
+        SlimRuns.run("collect", controller, "-p", "nope-0", "--to", folder.resolve("a.tar.zst"));
+    SlimRuns.Run ofBroker =
+        SlimRuns.run("collect", broker, "-p", "nope-0", "--to", folder.resolve("b.tar.zst"));
+
+    assertEquals(0, ofController.status(), ofController.err());
+    assertTrue(ofController.err().startsWith("read: only the metadata log"), ofController.err());
+    assertEquals(2, ofBroker.status(), ofBroker.err());
+    assertTrue(ofBroker.err().contains("nope-0: no such partition"), ofBroker.err());
+  }
+
+  @Test
   void credentialsNeverComeAlong() throws IOException {
     Path broker = Samples.named("healthy").copyTo(folder).broker("kafka2");
     byte[] secret = PRIVATE.getBytes(StandardCharsets.UTF_8);

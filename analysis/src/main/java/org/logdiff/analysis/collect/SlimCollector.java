@@ -60,6 +60,14 @@ import org.logdiff.format.privacy.Shown;
  * files last.
  */
 public final class SlimCollector {
+  private static final NotExamined ONLY_METADATA_LOG =
+      new NotExamined(
+          null,
+          "only the metadata log",
+          "that is right for a controller; on a broker, give all of its log dirs, joined by commas",
+          false,
+          true);
+
   private final EvidenceView view;
   private final CollectRequest request;
   private final Progress progress;
@@ -332,6 +340,7 @@ public final class SlimCollector {
             ? Optional.empty()
             : Optional.of(quote(copies));
     finish(copies);
+    boolean isController = !selection.takesAll() && hasOnlyMetadataLog();
     return new CollectReport(
         (int) asked().count(),
         logBytes,
@@ -345,13 +354,24 @@ public final class SlimCollector {
                             report.partitions().stream().map(CheckedPartition::findings)))
                 .flatMap(List::stream)
                 .toList()),
-        Stream.concat(
+        Stream.of(
                 sources.stream().flatMap(source -> source.notes.stream()),
-                check.flatMap(SlimCollector::preallocatedSpace).stream())
+                check.flatMap(SlimCollector::preallocatedSpace).stream(),
+                Stream.of(ONLY_METADATA_LOG).filter(any -> isController))
+            .flatMap(notes -> notes)
             .toList(),
-        check.map(CheckReport::failures).orElse(List.of()).stream()
+        check.filter(any -> !isController).map(CheckReport::failures).orElse(List.of()).stream()
             .map(MarkedNames::plain)
             .toList());
+  }
+
+  /** A controller is collected with the brokers' options, although it has none of their topics. */
+  private boolean hasOnlyMetadataLog() {
+    return sources.stream()
+        .flatMap(source -> source.listing.partitions().stream())
+        .map(PartitionDirectoryName::partition)
+        .toList()
+        .equals(List.of(Treatments.METADATA));
   }
 
   /** The copy leaves out the same space of the indexes as the check. */
