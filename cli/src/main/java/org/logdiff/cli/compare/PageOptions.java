@@ -1,9 +1,12 @@
 package org.logdiff.cli.compare;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -134,6 +137,12 @@ public final class PageOptions {
       Result<ComparisonReport> result,
       RecordDecoder decoder,
       Consumer<String> confirm) {
+    if (disputedKeys == null) {
+      return true;
+    }
+    if (!keepEarlierKeys(console)) {
+      return false;
+    }
     Set<String> gaps = new LinkedHashSet<>();
     long[] saved = {0};
     boolean written =
@@ -145,16 +154,54 @@ public final class PageOptions {
                 saved[0] =
                     new DisputedKeysFile(console.view(), console.brokerNames(), decoder)
                         .write(result, isAlsoDecided, out, gaps));
-    if (disputedKeys != null && written && gaps.isEmpty()) {
+    if (written && gaps.isEmpty()) {
       if (saved[0] == 0) {
         console.complain(
-            "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");
+            "--disputed-keys: the list is empty: "
+                + (result.report().failures().isEmpty()
+                    ? "the plan leaves no key's value to be chosen"
+                    : "not everything could be compared"));
       } else {
-        confirm.accept("Saved " + Phrases.count(saved[0], "key", "keys") + " in " + disputedKeys);
+        confirm.accept(
+            "Saved "
+                + Phrases.count(saved[0], "key", "keys")
+                + " in "
+                + disputedKeys
+                + doubt(result));
       }
     }
     gaps.forEach(gap -> console.complain("--disputed-keys: the list may be incomplete: " + gap));
     return written && gaps.isEmpty();
+  }
+
+  /** After a rebuild, the file of an earlier run can have values that no replica has any more. */
+  private boolean keepEarlierKeys(Console console) {
+    OutputFile file = OutputFile.at(disputedKeys);
+    try {
+      if (!disputedKeys.equals(FormOptions.STANDARD_OUTPUT)
+          && file.isStored()
+          && Files.size(Path.of(disputedKeys)) > 0) {
+        console.advise(
+            "--disputed-keys: the file of an earlier run is now " + file.setAside().getFileName());
+      }
+      return true;
+    } catch (IOException e) {
+      console.notWritten(disputedKeys, OutputFile.reason(e), "the file there is of an EARLIER run");
+      return false;
+    }
+  }
+
+  /** A plan for slim copies has its reader check that the whole copies prove as much. */
+  private static String doubt(Result<ComparisonReport> result) {
+    long unknown =
+        result.partitions().stream()
+            .map(PartitionResult::assessment)
+            .filter(each -> !each.disputes().keys().isEmpty() && each.correct().isEmpty())
+            .count();
+    return unknown == 0
+        ? ""
+        : ". The correct replica is unknown in "
+            + Phrases.count(unknown, "partition.", "partitions.");
   }
 
   /** Whether a file that is wanted is made from a partition's replicas, and not from its report. */

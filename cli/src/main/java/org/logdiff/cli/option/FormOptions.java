@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /** Where results go and in which form: the same for every command. */
 public class FormOptions {
-  private static final String STANDARD_OUTPUT = "-";
+  public static final String STANDARD_OUTPUT = "-";
 
   /** All options that name a file to write, whichever of them a command has. */
   public static final List<String> OUTPUTS = OutputArguments.FILES;
