@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,54 @@ class PastedCommandsTest {
 
     assertTrue(ofWhole.contains("\"proposal\""), ofWhole);
     assertEquals(ofWhole, ofSlim);
+  }
+
+  @Test
+  void aSecondSaveKeepsTheFirstAndSaysIfItDecidesLess() throws Exception {
+    Path whole = copy("two-late-replicas");
+    Path saved = folder.resolve("saved.jsonl");
+    String save = "--quiet --also-decided --disputed-keys " + saved;
+    String doubt = "The correct replica is unknown in 1 partition.";
+    assertFalse(printed(save, List.of(whole)).contains(doubt));
+    String first = Files.readString(saved);
+
+    String ofBackup =
+        printed(save, Stream.of(1, 2, 3).map(id -> backUp(whole.resolve("kafka" + id))).toList());
+    String second = Files.readString(saved);
+    SlimRuns.Run mistyped = SlimRuns.run(List.of(save.split(" ")), folder.resolve("nowhere"));
+
+    assertTrue(ofBackup.contains(doubt), ofBackup);
+    assertEquals(first, Files.readString(folder.resolve("saved.jsonl.old")));
+    assertEquals(second, Files.readString(folder.resolve("saved.jsonl.old2")));
+    assertTrue(mistyped.err().contains("is now saved.jsonl.old2"), mistyped.err());
+    assertFalse(mistyped.err().contains("the plan leaves"), mistyped.err());
+  }
+
+  /** Takes the partition out of its log dir, as the backup of a plan has it. */
+  private Path backUp(Path logDir) {
+    try {
+      Path backup = Files.createDirectory(folder.resolve("copy." + logDir.getFileName()));
+      return Files.move(logDir.resolve("foo-0"), backup.resolve("foo-0")).getParent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void aSlimCopyAsksForSlimCopiesOfTheOtherBrokers() throws IOException {
+    List<Path> slim = SlimRuns.collect(List.of(Samples.named(STUCK).broker("kafka2")), folder);
+
+    String text = printed("check --plan", slim);
+
+    assertTrue(text.contains("For OTHER_DIR... give slim copies of the other brokers."), text);
+  }
+
+  @Test
+  void aKeyInSlimCopiesIsNotCalledUncommitted() throws IOException {
+    String text =
+        printed("key user-17", SlimRuns.collect(Samples.named(TOMBSTONE).brokers(), folder));
+
+    assertTrue(text.startsWith("The replicas of foo-0 differ on this key."), text);
   }
 
   private static String printed(String command, List<Path> evidence) {

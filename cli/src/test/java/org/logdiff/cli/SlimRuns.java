@@ -11,11 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.cli.input.unpack.Unpacker;
 
 /** Makes slim copies by the command, and says what is compared of the results. */
 final class SlimRuns {
+  private static final Pattern ABOUT_THE_SAVE =
+      Pattern.compile("WHOLE_COPIES|repeat the save|^Check that it has saved");
+
   private SlimRuns() {}
 
   record Run(int status, String out, String err) {}
@@ -65,16 +69,16 @@ final class SlimRuns {
     String withOneSave =
         withoutPaths.replaceAll("(?m)\"logdiff .*--disputed-keys disputed-values.*\"", "\"SAVE\"");
     JsonNode document = new ObjectMapper().readTree(withOneSave);
-    document.findValues("steps").forEach(SlimRuns::dropCopying);
+    document.findValues("steps").forEach(SlimRuns::dropSentencesOfSave);
     List<String> said = new ArrayList<>(List.of("status " + run.status));
     fields.forEach(
         field -> document.findValues(field).forEach(value -> said.add(field + " " + value)));
     return said;
   }
 
-  private static void dropCopying(JsonNode steps) {
+  private static void dropSentencesOfSave(JsonNode steps) {
     if (steps instanceof ArrayNode all) {
-      all.removeIf(step -> step.path("text").asText().contains(" WHOLE_COPIES."));
+      all.removeIf(step -> ABOUT_THE_SAVE.matcher(step.path("text").asText()).find());
     }
   }
 }

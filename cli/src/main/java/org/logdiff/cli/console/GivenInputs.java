@@ -133,14 +133,16 @@ public final class GivenInputs {
     } else if (areSlim() && NEED_VALUES.contains(name)) {
       inputs = new ArrayList<>(List.of(placeholder));
       note =
-          Optional.of(
-              "For " + placeholder + " give the brokers' log dirs, or whole copies of them.");
+          Optional.of("For " + placeholder + " name each broker's log dir, or a whole copy of it.");
     } else if (!fetches && directories.isEmpty()) {
       inputs.add(placeholder);
       note = Optional.of("For " + placeholder + " give the brokers' log dirs, or copies of them.");
     } else if (!fetches && placeholder.equals(Command.ALL_BROKERS) && brokers.getAsInt() < 2) {
       inputs.add(OTHERS);
-      note = Optional.of("For " + OTHERS + " give the log dirs of the other brokers.");
+      note =
+          Optional.of(
+              "For %s give %s of the other brokers."
+                  .formatted(OTHERS, areSlim() ? "slim copies" : "the log dirs"));
     }
     options.stream()
         .filter(option -> !STATEMENTS.contains(option.name()) && !option.name().equals(OF_COPIES))

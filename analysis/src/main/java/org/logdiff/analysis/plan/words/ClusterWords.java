@@ -76,6 +76,8 @@ record ClusterWords(Subject subject) {
                           + " on each broker, before a stopped one starts. A current whole copy counts, but not a slim one.",
                       BrokerFiles.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
+                  .ifFails(
+                      "If cp misses a file that the running broker has just removed, repeat the backup.")
                   .sayIf(
                       subject.has(Provision.LOOK_FOR_MORE_REPLICAS),
                       "There may be more replicas than were compared. If kafka-topics.sh --describe shows one, compare again with it before you go on, because it may be correct.")
@@ -183,7 +185,7 @@ record ClusterWords(Subject subject) {
         .say(
             subject.has(FETCH_FROM_CLUSTER)
                 ? "When all replicas are in the ISR, compare again."
-                : "When all replicas are in the ISR, compare again. If you compared copies, first rename those, and make new copies at these paths."
+                : "When all replicas are in the ISR, compare again. If you compared copies, first rename those, and make new copies under the old names."
                     + (addsUnseen ? " " + unseen.placeholder() : ""),
             accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
         .ifFails(
@@ -385,7 +387,7 @@ record ClusterWords(Subject subject) {
                     : " (logdiff export), to see what Kafka's coordinators lose"))
         .inShort("Export the records that are only on " + subject.broker() + " (logdiff export)")
         .say(
-            "Read them from its log dir, or from the copy.",
+            "Read them from its log dir.",
             subject.targets().stream()
                 .map(
                     target ->

@@ -28,40 +28,52 @@ record KeyRepairWords(Subject subject) {
 
   Advice save() {
     long keys = keys();
-    Command saving = savingCommand();
+    boolean isSlim = isAny(Assessment::isOfSlimCopy);
+    Command saving = savingCommand(isSlim);
     // Other partitions may wait for the unseen replica, and the summary counts their keys too.
     boolean mayLeaveSomeOut = subject.targets().size() > 1 && isAny(each -> each.unseen().exist());
     return new AdviceBuilder(
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
-        .say(howToGetValues())
+        .sayIf(isSlim, howToGetValues())
         .say("Save the keys that differ.", saving)
         .ifFails(
-            "If the file is incomplete, or its values are outdated, repeat the save on the backup"
-                + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
+            isSlim
+                ? "If the check of the saved keys fails, or their values are outdated, make new and complete copies in an empty WHOLE_COPIES, and repeat the save. If you cannot make them, and all brokers run, carry out the whole plan with the script of --plan-script, which fetches the values from the cluster."
+                : "If the file is incomplete, or its values are outdated, repeat the save on the backup"
+                    + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
         .say(
             "Check that it has saved "
                 + (keys == 1 ? "the key" : "all " + keys + " keys")
-                + ", and does not call the file incomplete.")
+                + ", and does not call the file incomplete"
+                + (isSlim ? orUnknown() : "")
+                + ".")
         .build();
   }
 
-  /**
-   * Empty unless the evidence lacks the values. The backup would not do, because the keys are
-   * decided by the comparison that saves them, and the backup has no metadata log.
-   */
-  private String howToGetValues() {
-    if (!isAny(Assessment::isOfSlimCopy)) {
+  /** Whole copies that lack some of the evidence save the same keys, but decide fewer of them. */
+  private String orUnknown() {
+    long unknown =
+        subject.action().assessments().stream().filter(each -> each.correct().isEmpty()).count();
+    if (unknown == subject.action().assessments().size()) {
       return "";
     }
+    return " or the correct replica unknown"
+        + (unknown == 0 ? "" : " in more than " + unknown + " of the partitions");
+  }
+
+  /**
+   * The backup would not do, because the keys are decided by the comparison that saves them, and
+   * the backup has no metadata log.
+   */
+  private String howToGetValues() {
     return "A slim copy has no values, and the backup shows too little to decide the keys. "
         + (isAny(Assessment::isFetched)
             ? "So repeat your logdiff collect with --whole, into WHOLE_COPIES."
-            : "So copy each log dir that you have collected, also a controller's, to its own directory in WHOLE_COPIES. It needs the files at its top, Kafka's internal topics, and the topics that these producers write to.")
+            : "So copy each log dir that you have collected, also a controller's, to its own directory in WHOLE_COPIES. Chapter 3 of the manual has a tar command that copies only the needed partitions.")
         + (isAny(Assessment::hasCollectedLogLines)
             ? " Copy the text logs that you have collected to another folder, and set TEXT_LOGS to it."
-            : "")
-        + " The script of --plan-script needs no such copies while all brokers run.";
+            : "");
   }
 
   private boolean isAny(Predicate<Assessment> test) {
@@ -182,10 +194,9 @@ record KeyRepairWords(Subject subject) {
   }
 
   /** The command of this run where possible. Only a comparison has the options. */
-  private Command savingCommand() {
+  private Command savingCommand(boolean isSlim) {
     Premises.Answer known = known();
     String options = SAVING + (isAny(Assessment::mayBeWritten) ? " --plan-script " + SCRIPT : "");
-    boolean isSlim = isAny(Assessment::isOfSlimCopy);
     if (isSlim
         || known.commandLine().isEmpty()
         || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {

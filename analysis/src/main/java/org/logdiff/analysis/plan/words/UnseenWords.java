@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.List;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 
 /** The words for replicas that were not compared. */
@@ -48,7 +49,9 @@ record UnseenWords(Subject subject) {
   }
 
   String placeholder() {
-    return "For " + OTHER_DIRS + " give the log dirs of " + brokers() + ".";
+    boolean isSlim = subject.action().assessments().stream().anyMatch(Assessment::isOfSlimCopy);
+    return "For %s give %s of %s."
+        .formatted(OTHER_DIRS, isSlim ? "slim copies" : "the log dirs", brokers());
   }
 
   /** As in {@code brokers 2 and 5}. */

@@ -54,16 +54,18 @@ public final class ComparisonWords {
   }
 
   /**
-   * For a key that has no committed record, and so no other answer; empty if no loss concerns it.
+   * For a key that has no other answer, because it has no committed record or is in a slim copy.
+   * Empty if no loss concerns it.
    */
   public static Optional<Answer> ofUncommitted(
       KeyHistory history, Assessment partition, KeyDisclosure keys) {
     Answer answer =
         new Answer(Names.hyphenated(KeyCause.REPLICAS_DIFFER), Optional.empty())
             .summary(
-                "No replica of "
-                    + Shown.partition(history.partition())
-                    + " serves this key as committed, but the replicas differ on its transaction.");
+                (partition.isOfSlimCopy()
+                        ? "The replicas of %s differ on this key."
+                        : "No replica of %s serves this key as committed, but the replicas differ on its transaction.")
+                    .formatted(Shown.partition(history.partition())));
     addTo(answer, history, partition, keys);
     return Optional.of(answer)
         .filter(any -> !answer.details().isEmpty() || !answer.advice().isEmpty());

@@ -109,7 +109,7 @@ public final class ShortRepairTrial {
       case SLIM -> {
         plan.run(COLLECT, 0);
         plan.at("to its own directory in WHOLE_COPIES", COPY);
-        plan.at("make new copies at these paths", "mv slim earlier; " + COLLECT);
+        plan.at("make new copies under the old names", "mv slim earlier; " + COLLECT);
         yield "slim";
       }
       case FETCHED_SLIM -> {
