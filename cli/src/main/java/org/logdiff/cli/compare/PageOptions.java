@@ -10,6 +10,7 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
@@ -159,6 +160,7 @@ public final class PageOptions {
         console.complain(
             "--disputed-keys: the list is empty: "
                 + (result.report().failures().isEmpty()
+                        && result.report().verdict() != Verdict.UNDETERMINED
                     ? "the plan leaves no key's value to be chosen"
                     : "not everything could be compared"));
       } else {
@@ -182,7 +184,9 @@ public final class PageOptions {
           && file.isStored()
           && Files.size(Path.of(disputedKeys)) > 0) {
         console.advise(
-            "--disputed-keys: the file of an earlier run is now " + file.setAside().getFileName());
+            "--disputed-keys: the file of an earlier run is now "
+                + file.setAside().getFileName()
+                + ". Keep it, because it may have values that a rebuild has removed since.");
       }
       return true;
     } catch (IOException e) {

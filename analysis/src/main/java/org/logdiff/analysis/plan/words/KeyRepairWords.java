@@ -39,9 +39,12 @@ record KeyRepairWords(Subject subject) {
         .say("Save the keys that differ.", saving)
         .ifFails(
             isSlim
-                ? "If the check of the saved keys fails, or their values are outdated, make new and complete copies in an empty WHOLE_COPIES, and repeat the save. If you cannot make them, and all brokers run, carry out the whole plan with the script of --plan-script, which fetches the values from the cluster."
+                ? "If the check of the saved keys fails, or their values are outdated, make new and complete copies in an empty WHOLE_COPIES, and repeat the save before any rebuild. If you cannot make them, and all brokers run, carry out the whole plan with the script of --plan-script, which fetches the values from the cluster."
                 : "If the file is incomplete, or its values are outdated, repeat the save on the backup"
                     + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
+        .ifFails(
+            "If you have repeated the save by mistake, or after a rebuild, go on with the earlier file: rename %s.old back to %s."
+                .formatted(SAVED, SAVED))
         .say(
             "Check that it has saved "
                 + (keys == 1 ? "the key" : "all " + keys + " keys")

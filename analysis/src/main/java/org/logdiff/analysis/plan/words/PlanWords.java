@@ -28,17 +28,22 @@ import org.logdiff.analysis.report.Words;
 public final class PlanWords {
   private static final Map<String, String> VARIABLES =
       new TreeMap<>(
-          Map.of(
-              "BOOTSTRAP_SERVER", "HOST:PORT of a broker",
-              "COMMAND_CONFIG", "the client's properties file, if any",
-              "BROKER_LOG_DIR", "the partition's log dir on the broker, not a copy",
-              "BROKER_LOG_DIRS", "if the broker has several log dirs, all, joined by commas",
-              "BROKER_USER", "the user that the broker runs as",
-              "OTHER_LOG_DIRS", "the other nodes' log dirs or their copies, joined by spaces",
-              "SERVER_PROPERTIES", "the path of the node's properties file",
-              "TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources",
-              "WHOLE_COPIES", "a new folder for the copies from which the keys are saved",
-              "BACKUP_DIR", "an absolute path outside all log dirs"));
+          Map.ofEntries(
+              Map.entry("BOOTSTRAP_SERVER", "HOST:PORT of a broker"),
+              Map.entry("COMMAND_CONFIG", "the client's properties file, if any"),
+              Map.entry("KCAT_CONFIG", "kcat's own properties file, if any"),
+              Map.entry("BROKER_LOG_DIR", "the partition's log dir on the broker, not a copy"),
+              Map.entry(
+                  "BROKER_LOG_DIRS", "if the broker has several log dirs, all, joined by commas"),
+              Map.entry("BROKER_USER", "the user that the broker runs as"),
+              Map.entry(
+                  "OTHER_LOG_DIRS", "the other nodes' log dirs or their copies, joined by spaces"),
+              Map.entry("SERVER_PROPERTIES", "the path of the node's properties file"),
+              Map.entry("TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources"),
+              Map.entry(
+                  "WHOLE_COPIES", "a new folder for the copies from which the keys are saved"),
+              Map.entry("BACKUP_DIR", "an absolute path outside all log dirs"),
+              Map.entry("PARTITIONS", "the number of partitions that the topic had")));
 
   /**
    * The titles of these steps ask for a stop, and stand on the first screen without the
@@ -208,7 +213,11 @@ public final class PlanWords {
             .map(Command::text)
             .toList();
     Map<String, String> used = new TreeMap<>(VARIABLES);
-    used.keySet().removeIf(name -> commands.stream().noneMatch(text -> text.contains(name)));
+    used.keySet()
+        .removeIf(
+            name ->
+                commands.stream()
+                    .noneMatch(text -> text.contains("$" + name) || text.contains("${" + name)));
     return used;
   }
 }

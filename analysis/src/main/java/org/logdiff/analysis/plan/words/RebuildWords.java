@@ -52,7 +52,7 @@ import org.logdiff.format.TopicPartition;
 record RebuildWords(Subject subject) {
   private static final int MOST_CONFIRMED_BY_NAME = 3;
   private static final String FOR_COMPLETE_LISTS =
-      "For commands with complete replica lists, repeat the comparison with that description after --config.";
+      "For commands with complete replica lists, repeat the comparison with the output of kafka-topics.sh --describe as --config.";
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String BATCH = "batch-";
 

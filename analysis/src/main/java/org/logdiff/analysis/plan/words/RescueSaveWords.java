@@ -80,7 +80,7 @@ final class RescueSaveWords {
     advice.toUndo(
         "If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl.");
     advice.toUndo(
-        "Then produce the backup's values.",
+        "Only after those two exports, produce the backup's values.",
         SaveWords.GET_PROGRAM,
         SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl"));
     advice.toUndo(

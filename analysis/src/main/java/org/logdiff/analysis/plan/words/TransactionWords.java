@@ -53,7 +53,9 @@ record TransactionWords(Subject subject) {
               + subject.partitions(Provision.ABORT_WITHOUT_SECOND_PLAN)
               + ", the producer can no longer reach a coordinator. Only the metadata log shows that, so logdiff txns --bootstrap-server does not confirm it.");
       advice.say(
-          "Abort the transaction there. The command aborts nothing unless it is still open from that offset.",
+          "Abort the transaction in "
+              + subject.partitions(Provision.ABORT_WITHOUT_SECOND_PLAN)
+              + ". The command aborts nothing unless it is still open from that offset.",
           aborts(orphaned));
     }
     advice.sayIf(
