@@ -18,7 +18,9 @@ import org.logdiff.cli.input.unpack.Unpacker;
 /** Makes slim copies by the command, and says what is compared of the results. */
 final class SlimRuns {
   private static final Pattern ABOUT_THE_SAVE =
-      Pattern.compile("WHOLE_COPIES|repeat the save|^Check that it has saved");
+      Pattern.compile(
+          "WHOLE_COPIES|--disputed-keys disputed-values|repeat the save|Check that it has saved"
+              + "|logdiff export .* --transaction |A whole copy that you keep counts");
 
   private SlimRuns() {}
 
@@ -65,11 +67,10 @@ final class SlimRuns {
     // The command that answers a plan's question repeats the directories or archives that were
     // given.
     String withoutPaths = run.out.replaceAll("(?<= )/\\S+/kafka\\d(\\.tar\\.zst)? ", "");
-    // Only the save of the keys may differ. PastedCommandsTest compares the files that it writes.
-    String withOneSave =
-        withoutPaths.replaceAll("(?m)\"logdiff .*--disputed-keys disputed-values.*\"", "\"SAVE\"");
-    JsonNode document = new ObjectMapper().readTree(withOneSave);
+    JsonNode document = new ObjectMapper().readTree(withoutPaths);
+    // Only the saves may differ, which need the values. PastedCommandsTest compares the saved keys.
     document.findValues("steps").forEach(SlimRuns::dropSentencesOfSave);
+    document.findValues("remedy").forEach(SlimRuns::dropSentencesOfSave);
     List<String> said = new ArrayList<>(List.of("status " + run.status));
     fields.forEach(
         field -> document.findValues(field).forEach(value -> said.add(field + " " + value)));
@@ -78,7 +79,7 @@ final class SlimRuns {
 
   private static void dropSentencesOfSave(JsonNode steps) {
     if (steps instanceof ArrayNode all) {
-      all.removeIf(step -> ABOUT_THE_SAVE.matcher(step.path("text").asText()).find());
+      all.removeIf(step -> !step.has("actions") && ABOUT_THE_SAVE.matcher(step.toString()).find());
     }
   }
 }
