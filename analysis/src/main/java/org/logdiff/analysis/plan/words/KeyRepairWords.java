@@ -43,7 +43,7 @@ record KeyRepairWords(Subject subject) {
                 : "If the file is incomplete, or its values are outdated, repeat the save on the backup"
                     + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
         .ifFails(
-            "If you have repeated the save by mistake, or after a rebuild, go on with the earlier file: rename %s.old back to %s."
+            "If you have repeated the save by mistake, or after a rebuild, go on with the earlier file. The first repetition has printed the new name of that file, such as %s.old. Rename it back to %s."
                 .formatted(SAVED, SAVED))
         .say(
             "Check that it has saved "
