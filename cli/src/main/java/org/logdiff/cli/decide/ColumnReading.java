@@ -13,7 +13,6 @@ import org.logdiff.analysis.repair.Digests;
 final class ColumnReading implements ListReading {
   private final ListColumn column;
   private final Spelling spelling;
-  private final RoughKeys roughKeys;
   private final Set<String> shapes;
   private final Digests rough = new Digests();
   private final BitSet roughlyListed = new BitSet();
@@ -31,12 +30,16 @@ final class ColumnReading implements ListReading {
             .map(spelling::shapeOf)
             .collect(Collectors.toSet());
     areEscapesAmbiguous = undisputed.stream().anyMatch(this::imitatesEscape);
-    roughKeys = new RoughKeys(undisputed.stream().map(spelling::of).flatMap(Optional::stream));
   }
 
   @Override
   public Optional<String> entryFor(KnownKey key) {
     return spelling.of(key).filter(text -> ListColumn.canHold(column.layout().file(), text));
+  }
+
+  @Override
+  public Optional<String> textIn(String entry) {
+    return spelling.textIn(entry);
   }
 
   @Override
@@ -76,7 +79,7 @@ final class ColumnReading implements ListReading {
   }
 
   private String roughly(String entry) {
-    return spelling.isOfBytes() ? RoughKeys.ofBytes(entry) : roughKeys.of(entry);
+    return spelling.isOfBytes() ? RoughKeys.ofBytes(entry) : RoughKeys.of(entry);
   }
 
   @Override

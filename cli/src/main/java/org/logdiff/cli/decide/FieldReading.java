@@ -32,7 +32,6 @@ final class FieldReading implements ListReading {
 
   private final FieldMatch match;
   private final List<FieldType> types;
-  private final RoughKeys rough;
   private final int[] testedPrecision;
   private final Digests disputedKeys = new Digests();
   private final Set<Gaps> gaps = new HashSet<>();
@@ -44,7 +43,6 @@ final class FieldReading implements ListReading {
     types = match.types();
     List<List<String>> tested =
         undisputed.stream().map(match::valuesOf).flatMap(Optional::stream).toList();
-    rough = new RoughKeys(tested.stream().flatMap(List::stream));
     testedPrecision =
         fields()
             .map(
@@ -128,7 +126,7 @@ final class FieldReading implements ListReading {
   }
 
   private String roughly(int field, String value) {
-    return field + " " + (types.get(field) == FieldType.TEXT ? rough.of(value) : value);
+    return field + " " + (types.get(field) == FieldType.TEXT ? RoughKeys.of(value) : value);
   }
 
   /** A key with other fields has no entry at all. */

@@ -18,11 +18,16 @@ import org.logdiff.cli.output.decode.RecordDecoder;
 public final class KeyList {
   /**
    * @param unclear how many disputed keys it may have in another spelling or column
+   * @param unprovenEncoding how many have characters that it is not proven to keep
    * @param behindTheEnd how many a cut could have removed
    * @param unreadableFields the fields of the key that it has in an unknown form in some rows
    */
   public record Read(
-      ListCheck.Result checked, long unclear, long behindTheEnd, List<String> unreadableFields) {}
+      ListCheck.Result checked,
+      long unclear,
+      long unprovenEncoding,
+      long behindTheEnd,
+      List<String> unreadableFields) {}
 
   private final String topic;
   private final Decisions decisions;
@@ -31,6 +36,7 @@ public final class KeyList {
   private final Predicate<SavedKey> isWrittenSince;
   private Optional<FieldReading> byFields = Optional.empty();
   private long unclear;
+  private long unprovenEncoding;
   private long behindTheEnd;
 
   KeyList(
@@ -73,6 +79,7 @@ public final class KeyList {
     return new Read(
         check.take(layouts.get(0).file().path(), first.entryCount()),
         unclear,
+        unprovenEncoding,
         behindTheEnd,
         byFields.map(FieldReading::unreadableFields).orElse(List.of()));
   }
@@ -124,6 +131,7 @@ public final class KeyList {
       case LISTED -> check.add(key, true);
       case ABSENT -> check.add(key, false);
       case UNCLEAR -> unclear += isWrittenSince.test(key) ? 0 : 1;
+      case UNPROVEN_ENCODING -> unprovenEncoding += isWrittenSince.test(key) ? 0 : 1;
       case BEHIND_THE_END -> behindTheEnd += isWrittenSince.test(key) ? 0 : 1;
     }
   }

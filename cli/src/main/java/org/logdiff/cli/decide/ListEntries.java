@@ -16,6 +16,8 @@ final class ListEntries {
     ABSENT,
     /** The list may have the key in a changed form, or could not have it at all. */
     UNCLEAR,
+    /** The list has not proven that it keeps the key's characters outside ASCII. */
+    UNPROVEN_ENCODING,
     BEHIND_THE_END
   }
 
@@ -26,6 +28,7 @@ final class ListEntries {
   private final Digests disputedKeys = new Digests();
   private final BitSet listed = new BitSet();
   private final BitSet repeated = new BitSet();
+  private final ProvenEncoding encoding = new ProvenEncoding();
   private long entryCount;
 
   ListEntries(TextFile file, ListReading reading, List<KnownKey> undisputed, List<KnownKey> deleted)
@@ -61,6 +64,9 @@ final class ListEntries {
             repeated.set(index, listed.get(index));
             listed.set(index);
             order.add(entry, undisputedKeys.indexOf(entry) < 0);
+            encoding.addKnownKey(reading.textIn(entry));
+          } else {
+            encoding.addUnknownEntry(entry);
           }
           return index >= 0;
         });
@@ -99,6 +105,8 @@ final class ListEntries {
       return Answer.LISTED;
     } else if (reading.mayHaveChanged(disputed)) {
       return Answer.UNCLEAR;
+    } else if (!encoding.covers(reading.textIn(text))) {
+      return Answer.UNPROVEN_ENCODING;
     }
     return order.mayBeCutBefore(text) ? Answer.BEHIND_THE_END : Answer.ABSENT;
   }

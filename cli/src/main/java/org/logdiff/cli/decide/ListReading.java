@@ -9,6 +9,13 @@ interface ListReading {
   /** The entry that a list would have for the key; empty if the list could not have it. */
   Optional<String> entryFor(KnownKey key);
 
+  /**
+   * The text that a known key's entry stands for; empty if the entry has bytes that are no text.
+   */
+  default Optional<String> textIn(String entry) {
+    return Optional.of(entry);
+  }
+
   /** Each disputed key is announced before {@link #read}. */
   void expect(KnownKey disputed);
 

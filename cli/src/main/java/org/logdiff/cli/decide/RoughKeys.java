@@ -3,9 +3,8 @@ package org.logdiff.cli.decide;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Reduces the text of a key to what survives a spreadsheet, a terminal and a code page. */
+/** Reduces the text of a key to what survives a spreadsheet, a terminal and a collation. */
 final class RoughKeys {
   /** What a spreadsheet, a collation or quoting changes in a key. */
   private static final Pattern FRAGILE =
@@ -14,7 +13,6 @@ final class RoughKeys {
   /** The colour codes of a terminal, and the tags and entities of a web page. */
   private static final Pattern MARKUP = Pattern.compile("\\e\\[[\\d;]*[mK]|</?[a-z]+>|&[a-z]+;");
 
-  private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
   private static final Pattern ENDS = Pattern.compile("^[0'\"]+|[='\",]+$");
 
   /**
@@ -28,23 +26,15 @@ final class RoughKeys {
       Pattern.compile(
           "(?i)\\d{12,}|\\d+([-/.e]\\d+)+|[-=+@].*|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[- ]?\\d+");
 
-  private final boolean isEncodingChecked;
-
-  /**
-   * @param undisputed the texts that the list must have unchanged
-   */
-  RoughKeys(Stream<String> undisputed) {
-    isEncodingChecked = undisputed.anyMatch(NOT_ASCII.asPredicate());
-  }
+  private RoughKeys() {}
 
   static String ofBytes(String entry) {
     return ENDS.matcher(MARKUP.matcher(entry).replaceAll("")).replaceAll("");
   }
 
-  String of(String entry) {
-    String composed =
-        Normalizer.normalize(MARKUP.matcher(entry).replaceAll(""), Normalizer.Form.NFKC);
-    String certain = isEncodingChecked ? composed : NOT_ASCII.matcher(composed).replaceAll("");
-    return FRAGILE.matcher(certain.toLowerCase(Locale.ROOT)).replaceAll("");
+  static String of(String entry) {
+    String decomposed =
+        Normalizer.normalize(MARKUP.matcher(entry).replaceAll(""), Normalizer.Form.NFKD);
+    return FRAGILE.matcher(decomposed.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 }

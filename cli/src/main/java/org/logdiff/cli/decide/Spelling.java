@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.writer.Escaped;
+import org.logdiff.format.Bytes;
 
 /** How a list may spell the keys of a topic. */
 enum Spelling {
@@ -59,6 +60,15 @@ enum Spelling {
       case HEX -> BESIDE_DIGITS.matcher(entry.toLowerCase(Locale.ROOT)).replaceAll("");
       case NUMBER -> entry.contains(".") ? FieldType.NUMBER.read(entry).orElse(entry) : entry;
       default -> entry;
+    };
+  }
+
+  /** See {@link ListReading#textIn}. A database converts a text before it spells out the bytes. */
+  Optional<String> textIn(String entry) {
+    return switch (this) {
+      case HEX -> ReadableKeys.text(Bytes.copyOf(HexFormat.of().parseHex(entry)));
+      case BASE64 -> ReadableKeys.text(Bytes.copyOf(Base64.getDecoder().decode(entry)));
+      default -> Optional.of(entry);
     };
   }
 

@@ -131,6 +131,11 @@ record AnswerText(Consumer<String> out) {
           .forEach(
               field -> out.accept("  The key's field " + field + " cannot be read in some rows."));
     }
+    if (read.unprovenEncoding() > 0) {
+      out.accept(
+          "  It cannot decide %s with characters outside ASCII, because it does not prove that its encoding has kept those characters."
+              .formatted(keys(read.unprovenEncoding())));
+    }
     if (list.isTooLong()) {
       out.accept(
           "  It has %s entries, but the topic has only about %s keys. It may be of another table, or have soft-deleted rows."

@@ -116,7 +116,11 @@ class ScriptStepTest {
         List.of("a", "m"),
         List.of("007", "Case", "größe", " padded", "1234567890123456789", "gone", "zebra"));
     String list = "7\n1.23457E+18\na\n\033[31mcase\033[0m\ngr??e\nm\n";
-    assertSays(topic.answer(0, list), "5 keys that it may have in another", "1 key that a cut");
+    assertSays(
+        topic.answer(0, list),
+        "4 keys that it may have in another",
+        "1 key with characters outside ASCII",
+        "1 key that a cut");
     assertEquals(Map.of("gone", "delete"), topic.decided());
     topic.answer(0, "m\na\ngone\nzeb");
     assertEquals(Map.of("gone", VALUE), topic.decided());
