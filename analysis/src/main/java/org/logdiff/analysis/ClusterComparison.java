@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
@@ -52,6 +53,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Coverage;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.witness.GroupLogs;
@@ -512,7 +514,28 @@ public final class ClusterComparison {
               each.notes()));
     }
     failures.addAll(otherUnreadFiles(examined, failures, notes));
+    notes.addAll(restOfBrokers(outcomes));
     return new Outcomes(outcomes, failures, notes);
+  }
+
+  /** An outage affects a whole broker, whichever of its partitions were selected. */
+  private List<NotExamined> restOfBrokers(List<Outcome> outcomes) {
+    return outcomes.stream()
+        .flatMap(each -> each.report().stream())
+        .flatMap(report -> report.findings().stream())
+        .filter(each -> each.replica() != null && KindMeaning.of(each).isWorsenedByCompaction())
+        .map(Finding::replica)
+        .distinct()
+        .filter(resolver::mayLeaveOutPartitionsOf)
+        .map(
+            broker ->
+                new NotExamined(
+                        broker,
+                        "other partitions",
+                        "they were not compared, and the same outage may have affected them",
+                        false)
+                    .withCause(NotExamined.Cause.REST_OF_BROKER))
+        .toList();
   }
 
   /** The replica that could not be read may be the only correct one, so the plan waits for it. */

@@ -343,7 +343,7 @@ class PastedCommandsTest {
     String json = run(TestConsole.pipe(), words(sample, "1 2 3 --json -")).out();
 
     assertFalse(page.contains("DIR..."));
-    assertTrue(json.contains("\"logdiff DIR DIR... -p foo-0\""));
+    assertTrue(json.contains("\"logdiff DIR DIR... -t foo\""));
   }
 
   /** The shell's {@code diff} can compare other directories than those of the shell. */
@@ -363,7 +363,7 @@ class PastedCommandsTest {
 
     String text = Files.readString(page).replaceAll("<[^>]*>", "");
     assertFalse(text.contains("DIR..."));
-    assertTrue(text.contains("logdiff samples/captured/" + sample + " -p foo-0"));
+    assertTrue(text.contains("logdiff samples/captured/" + sample + " -t foo"));
   }
 
   @Test
@@ -376,7 +376,7 @@ class PastedCommandsTest {
             .toArray(String[]::new);
     String text = run(TestConsole.pipe(), words).out();
 
-    assertTrue(text.contains("logdiff DIR DIR... -p foo-0"), text);
+    assertTrue(text.contains("logdiff DIR DIR... -t foo"), text);
     assertFalse(text.contains(folder.toString()), text);
   }
 

@@ -103,6 +103,8 @@ public enum Provision {
   LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
   /** Compaction resumes on a replica that was not compared too, so the last comparison needs it. */
   ADD_UNSEEN_REPLICAS(COMPARE),
+  /** A pause of compaction protects all partitions of its topic, and so does not end for one. */
+  COMPARE_WHOLE_TOPIC(COMPARE),
   /**
    * The assignment is unknown, but so many replicas were compared that no step of its own asks for
    * more.
@@ -283,6 +285,7 @@ public enum Provision {
               target.assessment().allFindings().stream()
                   .filter(each -> target.replica().name().equals(each.replica()))
                   .anyMatch(FindingActions::isTruncatedByStart);
+      case COMPARE_WHOLE_TOPIC -> partition(each -> each.mayBeCompacted() || each.isPausedByPlan());
       case START_MAKES_LOSS_FINAL ->
           finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);
       case START_MISSES_TOMBSTONES -> finding(each -> KindMeaning.of(each).isOfReplicaBehind());

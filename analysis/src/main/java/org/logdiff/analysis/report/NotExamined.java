@@ -64,7 +64,9 @@ public record NotExamined(
     /** A broker replaced segments while they were opened, so an index may not belong to its log. */
     CHANGING_SEGMENTS,
     /** The replica lacks a value, and only a copy that is taken before the others can show why. */
-    COPIED_LATER
+    COPIED_LATER,
+    /** The broker has missed records in an outage, and has partitions that were not compared. */
+    REST_OF_BROKER
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

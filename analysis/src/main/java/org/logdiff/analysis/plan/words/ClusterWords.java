@@ -167,8 +167,13 @@ record ClusterWords(Subject subject) {
   private Advice compareAgain() {
     UnseenWords unseen = new UnseenWords(subject);
     boolean addsUnseen = subject.has(Provision.ADD_UNSEEN_REPLICAS);
+    boolean isOfTopics = subject.has(Provision.COMPARE_WHOLE_TOPIC);
+    Command ofGiven = isOfTopics ? comparison().andTopics(subject.topicNames()) : compare();
     Command compare =
-        addsUnseen ? compare().and(UnseenWords.OTHER_DIRS, "--require-all-replicas") : compare();
+        addsUnseen ? ofGiven.and(UnseenWords.OTHER_DIRS, "--require-all-replicas") : ofGiven;
+    String when =
+        "When all replicas are in the ISR, compare "
+            + (isOfTopics ? "all partitions of " + subject.topics() + " again." : "again.");
     AdviceBuilder advice =
         new AdviceBuilder(
             "Compare again" + (addsUnseen ? " with " + unseen.brokers() + " too" : ""));
@@ -184,8 +189,9 @@ record ClusterWords(Subject subject) {
     return advice
         .say(
             subject.has(FETCH_FROM_CLUSTER)
-                ? "When all replicas are in the ISR, compare again."
-                : "When all replicas are in the ISR, compare again. If you compared copies, first rename those, and make new copies under the old names."
+                ? when
+                : when
+                    + " If you compared copies, first rename those, and make new copies under the old names."
                     + (addsUnseen ? " " + unseen.placeholder() : ""),
             accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
         .ifFails(
@@ -195,10 +201,13 @@ record ClusterWords(Subject subject) {
   }
 
   private Command compare() {
-    return (subject.has(FETCH_FROM_CLUSTER)
-            ? fromCluster("logdiff")
-            : Command.comparison().onOtherCopies())
-        .andPartitions(subject.directories());
+    return comparison().andPartitions(subject.directories());
+  }
+
+  private Command comparison() {
+    return subject.has(FETCH_FROM_CLUSTER)
+        ? fromCluster("logdiff")
+        : Command.comparison().onOtherCopies();
   }
 
   static Command fromCluster(String command) {

@@ -108,6 +108,11 @@ public record Command(
         List.of("$(LIST | sed 's/^/-p /')"));
   }
 
+  /** The same for whole topics. */
+  Command andTopics(List<String> topics) {
+    return and(topics.stream().map(name -> "-t " + Shell.word(name)).toList());
+  }
+
   /** On one line. */
   public String text() {
     return String.join(" ", parts);

@@ -30,18 +30,26 @@ record KeyRepairWords(Subject subject) {
     long keys = keys();
     boolean isSlim = isAny(Assessment::isOfSlimCopy);
     Command saving = savingCommand(isSlim);
+    boolean mayReadCopiesBeforePause =
+        isAny(each -> !each.isFetched() && !each.isCompactionPaused());
+    String ofBackup = saving.text().contains("--also-decided") ? "." : ", with --also-decided.";
     // Other partitions may wait for the unseen replica, and the summary counts their keys too.
     boolean mayLeaveSomeOut = subject.targets().size() > 1 && isAny(each -> each.unseen().exist());
     return new AdviceBuilder(
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
         .sayIf(isSlim, howToGetValues())
-        .say("Save the keys that differ.", saving)
+        .say(
+            "Save the keys that differ."
+                + (mayReadCopiesBeforePause && !isSlim
+                    ? " If these directories are copies from before the pause, other keys may differ by now. In that case, name the backup's directories instead"
+                        + ofBackup
+                    : ""),
+            saving)
         .ifFails(
             isSlim
-                ? "If the check of the saved keys fails, or their values are outdated, make new and complete copies in an empty WHOLE_COPIES, and repeat the save before any rebuild. If you cannot make them, and all brokers run, carry out the whole plan with the script of --plan-script, which fetches the values from the cluster."
-                : "If the file is incomplete, or its values are outdated, repeat the save on the backup"
-                    + (saving.text().contains("--also-decided") ? "." : ", with --also-decided."))
+                ? "If the check of the saved keys fails, make new and complete copies in an empty WHOLE_COPIES, and repeat the save before any rebuild. If you cannot make them, and all brokers run, carry out the whole plan with the script of --plan-script, which fetches the values from the cluster."
+                : "If the file is incomplete, repeat the save on the backup" + ofBackup)
         .ifFails(
             "If you have repeated the save by mistake, or after a rebuild, go on with the earlier file. The first repetition has printed the new name of that file, such as %s.old. Rename it back to %s."
                 .formatted(SAVED, SAVED))

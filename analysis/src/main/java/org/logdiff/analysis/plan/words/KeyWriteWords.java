@@ -94,7 +94,7 @@ record KeyWriteWords(Subject subject) {
                 Precondition.SAME_TOPIC_ID,
                 Precondition.ALL_REPLICAS_IN_ISR))
         .say(
-            "Produce each key's right value or tombstone. Producers can keep running: keys written since are skipped.",
+            "Produce each key's right value or tombstone. Run the command without --execute first, which only shows what it would write. Producers can keep running: keys written since are skipped.",
             new KeyRepairWords(subject)
                 .keysCommand(
                     true, subject.action().preconditions().contains(Precondition.KEYS_DECIDED)))

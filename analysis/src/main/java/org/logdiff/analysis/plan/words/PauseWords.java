@@ -58,6 +58,7 @@ record PauseWords(Subject subject) {
   }
 
   Advice resume() {
+    boolean awaitsComparison = subject.action().preconditions().contains(COMPARISON_CLEAN);
     return new AdviceBuilder("Resume compaction")
         .say(
             (subject.has(END_EARLIER_PAUSE)
@@ -65,8 +66,14 @@ record PauseWords(Subject subject) {
                     : "")
                 + subject.checks(
                     ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
+                + (awaitsComparison && !subject.has(END_EARLIER_PAUSE)
+                    ? " That run must cover all partitions of " + subject.topics() + "."
+                    : "")
                 + " Then resume compaction, if this gives the lags that you noted.",
             byLags(partitions(), TOOLS::resumeCompaction))
+        .ifFails(
+            awaitsComparison,
+            "If another partition of the topic has an error, leave compaction paused, and follow the plan for that partition.")
         .ifFails("If you noted other lags, set those with kafka-configs.sh --alter.")
         .sayIf(
             subject.has(END_EARLIER_PAUSE),

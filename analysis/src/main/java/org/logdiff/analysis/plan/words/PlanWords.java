@@ -42,7 +42,8 @@ public final class PlanWords {
               Map.entry("TOPIC_NAMESPACE", "the Kubernetes namespace of the KafkaTopic resources"),
               Map.entry(
                   "WHOLE_COPIES", "a new folder for the copies from which the keys are saved"),
-              Map.entry("BACKUP_DIR", "an absolute path outside all log dirs"),
+              Map.entry(
+                  "BACKUP_DIR", "an existing directory outside all log dirs, as an absolute path"),
               Map.entry("PARTITIONS", "the number of partitions that the topic had")));
 
   /**

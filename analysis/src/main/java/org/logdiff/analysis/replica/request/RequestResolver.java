@@ -33,6 +33,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.privacy.Shown;
 
 /** Finds out which replicas of which partitions a request means, and what is wrong with it. */
@@ -60,6 +61,7 @@ public final class RequestResolver {
   private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
   private final Map<Integer, String> namesByNodeId = new HashMap<>();
   private final Set<TopicPartition> unread = new TreeSet<>();
+  private final List<Broker> collected = new ArrayList<>();
   private final DeletedReplicas deleted = new DeletedReplicas();
   private FetchedCluster fetched = new FetchedCluster(List.of());
   private boolean areAllRead;
@@ -160,6 +162,30 @@ public final class RequestResolver {
    */
   public SortedMap<TopicPartition, List<String>> leftOut() {
     return Collections.unmodifiableSortedMap(leftOut);
+  }
+
+  /**
+   * After {@link #resolve}: whether a broker may have partitions of applications that were not
+   * given or not selected. Its recovery points list all its partitions, also in a partial copy.
+   */
+  public boolean mayLeaveOutPartitionsOf(String brokerName) {
+    return collected.stream()
+        .filter(broker -> broker.name().equals(brokerName))
+        .anyMatch(this::mayLeaveOutPartitionsOf);
+  }
+
+  private boolean mayLeaveOutPartitionsOf(Broker broker) {
+    List<TopicPartition> listed =
+        broker
+            .files()
+            .flatMap(files -> files.recoveryPoints().stream())
+            .flatMap(checkpoint -> checkpoint.offsets().keySet().stream())
+            .toList();
+    return listed.isEmpty()
+        ? !selection.takesAll() || broker.logDirs().isEmpty()
+        : listed.stream()
+            .filter(each -> InternalTopic.of(each.topic()).isEmpty())
+            .anyMatch(each -> !selection.takes(each) || !sources.containsKey(each));
   }
 
   /** After {@link #resolve}: the wanted partitions of which a fetch could read no replica. */
@@ -364,6 +390,7 @@ public final class RequestResolver {
       add(own, broker, partition.parent(), partition.directory(), name);
     }
     noteLeftOut(broker);
+    collected.add(broker);
     own.forEach(
         (partition, found) ->
             inUse(found)

@@ -230,6 +230,7 @@ public final class ComparisonSummary {
                     : List.of(),
                 hasPast),
             Optional.of(OTHER_PARTITIONS).filter(any -> plansForOthers && !causes.room().isTight()),
+            restOfBrokers(),
             known(),
             lagging())
         .flatMap(Optional::stream)
@@ -237,7 +238,13 @@ public final class ComparisonSummary {
         .forEach(paragraphs::add);
     NotExaminedLines gaps =
         new NotExaminedLines()
-            .add(report.notExamined().stream().filter(note -> !ElectionLines.tells(note)).toList());
+            .add(
+                report.notExamined().stream()
+                    .filter(
+                        note ->
+                            !ElectionLines.tells(note)
+                                && !note.has(NotExamined.Cause.REST_OF_BROKER))
+                    .toList());
     partitions.forEach(
         each -> gaps.add(partitions.size() > 1 ? each.partition() : null, gaps(each)));
     return new Summary(
@@ -466,6 +473,20 @@ public final class ComparisonSummary {
         .map(Premises::inWords)
         .map(Times::readableIn)
         .reduce((one, other) -> one + " " + other);
+  }
+
+  private Optional<String> restOfBrokers() {
+    List<String> brokers =
+        report.notExamined().stream()
+            .filter(note -> note.has(NotExamined.Cause.REST_OF_BROKER))
+            .map(NotExamined::replica)
+            .distinct()
+            .toList();
+    return brokers.isEmpty() || causes.errors() == 0
+        ? Optional.empty()
+        : Optional.of(
+            "Other partitions of %s were not compared, and the same %s may have affected them."
+                .formatted(Words.and(brokers), brokers.size() == 1 ? "outage" : "outages"));
   }
 
   private Optional<String> known() {

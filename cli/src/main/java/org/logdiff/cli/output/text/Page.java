@@ -135,12 +135,13 @@ public final class Page {
   }
 
   private void command(int indent, GivenInputs.Pasted pasted) throws IOException {
-    Command command = pasted.command();
+    Command command =
+        pasted.command().withParts(pasted.command().parts().stream().map(printable::text).toList());
     boolean isTooLong = command.text().length() > LONGEST_COMMAND;
     for (String line :
         command.lines(
             (isTooLong ? Math.min(width(), Printable.USUAL_LINE_COLUMNS) : width()) - indent)) {
-      emit(" ".repeat(indent) + printable.text(line));
+      emit(" ".repeat(indent) + line);
     }
     if (pasted.note().isPresent()) {
       paragraph(indent, pasted.note().get());
