@@ -28,9 +28,10 @@ public final class Action {
   private final Stop stop;
 
   private final boolean isPrecaution;
+  private final List<String> awaited;
 
   Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
-    this(type, phase, broker, targets, List.of(), List.of(), null, null, false);
+    this(type, phase, broker, targets, List.of(), List.of(), null, null, false, List.of());
   }
 
   private Action(
@@ -42,7 +43,9 @@ public final class Action {
       List<Broker> leftStopped,
       ApplicationQuestion question,
       Stop stop,
-      boolean isPrecaution) {
+      boolean isPrecaution,
+      List<String> awaited) {
+    this.awaited = awaited;
     this.isPrecaution = isPrecaution;
     this.stop = stop;
     this.question = question;
@@ -81,13 +84,13 @@ public final class Action {
   /** The same action, beginning with the start of some brokers and not of others. */
   Action after(List<Broker> toStart, List<Broker> notToStart) {
     return new Action(
-        type, phase, broker, targets, toStart, notToStart, question, stop, isPrecaution);
+        type, phase, broker, targets, toStart, notToStart, question, stop, isPrecaution, awaited);
   }
 
   /** The same action for some of its targets. */
   Action only(List<Target> some) {
     return new Action(
-        type, phase, broker, some, started, leftStopped, question, stop, isPrecaution);
+        type, phase, broker, some, started, leftStopped, question, stop, isPrecaution, awaited);
   }
 
   /** The same action for the partitions of one application. */
@@ -98,11 +101,32 @@ public final class Action {
                 target ->
                     target.assessment().application().equals(Optional.of(asked.application())))
             .toList();
-    return new Action(type, phase, broker, own, started, leftStopped, asked, stop, isPrecaution);
+    return new Action(
+        type, phase, broker, own, started, leftStopped, asked, stop, isPrecaution, awaited);
   }
 
   Action asPrecaution() {
-    return new Action(type, phase, broker, targets, started, leftStopped, question, stop, true);
+    return new Action(
+        type, phase, broker, targets, started, leftStopped, question, stop, true, awaited);
+  }
+
+  Action awaiting(List<String> partitions) {
+    return new Action(
+        type,
+        phase,
+        broker,
+        targets,
+        started,
+        leftStopped,
+        question,
+        stop,
+        isPrecaution,
+        partitions);
+  }
+
+  /** The partitions for which the repair of its own has to wait; empty for most actions. */
+  public List<String> awaited() {
+    return awaited;
   }
 
   /** Whether it is one of a step's {@linkplain Plan.Step#precautions precautions}. */
@@ -119,7 +143,7 @@ public final class Action {
 
   Action with(Stop known) {
     return new Action(
-        type, phase, broker, targets, started, leftStopped, question, known, isPrecaution);
+        type, phase, broker, targets, started, leftStopped, question, known, isPrecaution, awaited);
   }
 
   /** Present if the action stops or restarts some brokers of a cluster that may be running. */

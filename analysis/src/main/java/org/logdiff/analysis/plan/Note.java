@@ -46,6 +46,8 @@ public enum Note implements ActionType {
   CHECK_COORDINATOR(Phase.KEEP_STOPPED, Effect.DESTROYS),
   FINISH_TWO_PHASE_COMMIT(Phase.KEEP_STOPPED, Effect.DESTROYS),
   LIST_TRANSACTIONS(Phase.REMARKS, Effect.NONE),
+  /** Other partitions need another run first. */
+  REPAIR_WITH_NEXT_PLAN(Phase.REMARKS, Effect.NONE),
   CHECK_DISK(Phase.REMARKS, Effect.NONE),
   ASK_ABOUT_LOST_RECORDS(Phase.REMARKS, Effect.CHANGES),
   ASK_ABOUT_TRANSACTION(Phase.REMARKS, Effect.NONE),

@@ -61,14 +61,12 @@ public final class Planner {
   }
 
   private static Plan of(List<Action> actions, List<Assessment> partitions) {
-    return actions.isEmpty()
-        ? Plan.of(List.of(), partitions)
-        : new Planner(
-                UntilAnswered.of(
-                    StartOrder.addedTo(
-                        KeySteps.savingAll(SharedProducers.keptRunningIn(actions)), partitions)),
-                partitions)
-            .plan(partitions);
+    if (actions.isEmpty()) {
+      return Plan.of(List.of(), partitions);
+    }
+    List<Action> needed =
+        StartOrder.addedTo(KeySteps.savingAll(SharedProducers.keptRunningIn(actions)), partitions);
+    return new Planner(UntilAnswered.of(needed), partitions).plan(needed, partitions);
   }
 
   /**
@@ -148,7 +146,7 @@ public final class Planner {
     return action.broker() == null ? "" : action.broker().name();
   }
 
-  private Plan plan(List<Assessment> partitions) {
+  private Plan plan(List<Action> needed, List<Assessment> partitions) {
     List<Action> sorted = new ArrayList<>(EarlyStarts.fitted(actions));
     sorted.replaceAll(
         action ->
@@ -197,6 +195,7 @@ public final class Planner {
         sorted.addAll(byConfirmation(action));
       }
     }
+    sorted.addAll(WaitingRepairs.of(needed, sorted));
     sorted.sort(
         Comparator.comparing(Action::phase)
             .thenComparing(action -> action.type().getClass().getName())

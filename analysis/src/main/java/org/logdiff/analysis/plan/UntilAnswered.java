@@ -6,18 +6,26 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.replica.BrokerCopy;
 
 /**
  * Row "open question" of docs/reference/plan.md: while a question waits for its answer, a plan has
  * only what is safe under every answer. The plan that the answer gives has the rest. The same holds
- * while a replica cannot be read, or was not given.
+ * while a replica cannot be read, or was not given. {@link WaitingRepairs} names what is left out.
  */
 final class UntilAnswered {
   /** The partitions whose repair waits. */
   private final Set<String> partitions = new HashSet<>();
 
-  /** The brokers that stay stopped, since a start would change a replica that is in question. */
-  private final Set<String> brokers;
+  /**
+   * The brokers that must not start or restart, since that would change a replica that is in
+   * question.
+   */
+  private final Set<String> brokers = new HashSet<>();
+
+  /** The brokers that are down, or that a step keeps stopped. A rebuild there ends with a start. */
+  private final Set<String> stopped;
 
   /** The topics whose compaction stays paused. */
   private final Set<String> topics;
@@ -25,16 +33,22 @@ final class UntilAnswered {
   private UntilAnswered(List<Action> actions) {
     targets(actions, action -> action.phase().needsAnotherRun())
         .forEach(target -> partitions.add(target.partition()));
-    brokers =
-        targets(
-                actions,
-                action ->
-                    action.type() == ClusterAction.KEEP_STOPPED
-                        || action.type() == ClusterAction.START_BROKER)
-            .filter(target -> partitions.contains(target.partition()))
+    stopped =
+        targets(actions, UntilAnswered::isOnStoppedBroker)
             .map(target -> target.replica().name())
             .collect(Collectors.toSet());
-    targets(actions, this::needsStoppedBroker).forEach(each -> partitions.add(each.partition()));
+    // A partition that waits can hold another broker, and with that further partitions.
+    List<String> waiting;
+    do {
+      targets(
+              actions,
+              action ->
+                  action.type() == ClusterAction.KEEP_STOPPED
+                      || action.type() == ClusterAction.START_BROKER)
+          .filter(target -> partitions.contains(target.partition()))
+          .forEach(target -> brokers.add(target.replica().name()));
+      waiting = targets(actions, this::needsStoppedBroker).map(Target::partition).toList();
+    } while (partitions.addAll(waiting));
     topics =
         targets(actions, action -> true)
             .filter(target -> partitions.contains(target.partition()))
@@ -54,13 +68,27 @@ final class UntilAnswered {
     return actions.stream().filter(which).flatMap(action -> action.targets().stream());
   }
 
-  /** A broker starts with all its partitions. */
+  private static boolean isOnStoppedBroker(Action action) {
+    Target target = action.targets().get(0);
+    Assessment partition = target.assessment();
+    return target.replica() != null
+        && (action.type() == ClusterAction.KEEP_STOPPED
+            || partition.isStopped(target.replica())
+            || (!partition.isRunning(target.replica()) && partition.placement().isOffline())
+            || partition.placement().presenceOf(action.broker()) == BrokerCopy.Presence.DOWN);
+  }
+
+  /**
+   * A broker starts with all its partitions. A reassignment on a broker that runs starts nothing,
+   * and touches no other partition.
+   */
   private boolean needsStoppedBroker(Action action) {
     return action.broker() != null
         && brokers.contains(action.broker().name())
         && (action.type() == ClusterAction.START_BROKER
-            || action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
-            || action.type() == ClusterAction.CATCH_UP);
+            || (action.type() == ClusterAction.CATCH_UP && !action.isOnRunningBroker())
+            || (action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+                && stopped.contains(action.broker().name())));
   }
 
   private boolean isSafe(Action action) {

@@ -42,6 +42,7 @@ public final class StatedPartition {
   private long endOffset = 20;
   private boolean hasUnlistedFindings;
   private boolean mayHaveLed = true;
+  private Coverage coverage = Coverage.NONE;
   private Downstream downstream = Downstream.UNKNOWN;
 
   public StatedPartition(FindingBuilder... found) {
@@ -151,6 +152,14 @@ public final class StatedPartition {
     return this;
   }
 
+  /** No given replica is known to be correct, and a fourth one was not given. */
+  public StatedPartition undecided() {
+    coverage =
+        new Coverage(4, 1, List.of(new Coverage.MissingReplica(4, true, false)), false, List.of());
+    List.of("k1", "k2", "k3").forEach(replica -> withGap(replica, NotExamined.Cause.OTHER));
+    return this;
+  }
+
   /** Only one replica has a value of this key. The keys lie at offsets 0, 1 and so on. */
   public StatedPartition withValue(String key, int nodeId) {
     List<Disputes.Last> none = Collections.nCopies(3, Disputes.Last.NONE);
@@ -180,7 +189,7 @@ public final class StatedPartition {
                 "cluster id",
                 hasUnlistedFindings,
                 notes,
-                Coverage.NONE,
+                coverage,
                 settings,
                 premises,
                 List.of(),

@@ -23,6 +23,7 @@ record NoteWords(Subject subject) {
                   .brokenAt(", and ", "Then "),
               "The replica that could not be read may be the only correct one. Run logdiff as the user that runs Kafka, or copy the files from a failing disk with a tool such as ddrescue.",
               "If the disk is lost for good, run logdiff without that log dir.");
+      case REPAIR_WITH_NEXT_PLAN -> repairWithNextPlan();
       case RUN_START -> new ReferralWords(subject).advice();
       case ASK_WHETHER_RUNNING ->
           new AdviceBuilder(
@@ -277,5 +278,19 @@ record NoteWords(Subject subject) {
             .orElse("");
     return ClusterWords.export(target)
         .and("--out " + Shell.path(target.partition() + broker + ".jsonl"));
+  }
+
+  private Advice repairWithNextPlan() {
+    List<String> partitions = subject.action().awaited();
+    String awaited =
+        partitions.isEmpty() ? "the steps above" : Subject.few(partitions, "partitions");
+    String title = "Leave the repair of " + subject.partitions() + " to the next plan";
+    return new AdviceBuilder(title + "; it waits for " + awaited)
+        .inShort(title, "That repair waits for " + awaited + ".")
+        .say(
+            "No step here repairs "
+                + subject.partitions()
+                + ". A broker starts with all its partitions, so this repair is not safe yet. After the steps above, run logdiff again for all partitions of this plan, and follow the new plan.")
+        .build();
   }
 }
