@@ -42,6 +42,9 @@ class OperationsTest {
       Pattern.compile(
           "^(?=.*BROKER_LOG_DIR)(?!logdiff )(.*[ (;'])?((mv|rm|ln|dd|touch|truncate|chown|chmod|sed -i) |>\"\\$\\{BROKER_LOG_DIR)");
 
+  private static final Pattern MOVES_REPLICA =
+      Pattern.compile("BROKER_LOG_DIR.* mv [\\w./-]+-\\d+ ");
+
   /** "If it is running, copy them instead", above a command that moves them. */
   private static final Pattern ASKS_FOR_ANOTHER_COMMAND =
       Pattern.compile(
@@ -106,6 +109,10 @@ class OperationsTest {
       assertTrue(
           isStopped || !CHANGES_FILES.matcher(command.asText()).find(),
           () -> "this changes the files of a broker that may be running: " + instruction);
+      assertTrue(
+          !MOVES_REPLICA.matcher(command.asText()).find()
+              || step.toString().contains("f=cleaner-offset-checkpoint"),
+          () -> "this leaves the partition's entry in the cleaner's checkpoint: " + instruction);
       assertFalse(
           ASKS_FOR_ANOTHER_COMMAND.matcher(instruction.get("text").asText()).find(),
           () -> "the sentence asks for another command than its own: " + instruction);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -18,9 +19,15 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param source the node id of the longer replica
  * @param kept the recipient's active segment, without a torn batch at its end
  * @param parts of the source's segments, in order
+ * @param mayBeTakenForCleaned whether the recipient's cleaner checkpoint may be beyond its log end
  */
 public record MissingTail(
-    int recipient, int source, OffsetRange offsets, Part kept, List<Part> parts) {
+    int recipient,
+    int source,
+    OffsetRange offsets,
+    Part kept,
+    List<Part> parts,
+    boolean mayBeTakenForCleaned) {
   /** A range of bytes in the log file of a segment. */
   public record Part(long baseOffset, long fileBytes, long position, long bytes) {}
 
@@ -62,7 +69,9 @@ public record MissingTail(
             longer.nodeId().orElseThrow(),
             new OffsetRange(first, longer.logEndOffset() - 1),
             kept.get(),
-            parts));
+            parts,
+            !shorter.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+                || shorter.cleanedTo().orElse(0) > first));
   }
 
   private static boolean hasBrokersFiles(Replica replica) {

@@ -17,7 +17,6 @@ import org.logdiff.format.TopicPartition;
  * @param brokers that get it, the one that it is from first
  * @param nodesNotGiven others that hold the partition and would need it; empty if that is unknown
  * @param objections why it must not be put in place, each a sentence
- * @param resetsCleaner whether a broker's cleaner may have gone further than that of its batches
  * @param expires whether retention would delete records at once, or may
  * @param deletedLeftOut offsets in {@code .log.deleted} files that it lacks and that may be wanted
  * @param export the arguments for {@code logdiff export} with which the same records come back
@@ -32,7 +31,6 @@ public record Replacement(
     List<Copy> brokers,
     Optional<List<Integer>> nodesNotGiven,
     List<String> objections,
-    boolean resetsCleaner,
     boolean expires,
     Optional<OffsetRange> deletedLeftOut,
     List<String> export,

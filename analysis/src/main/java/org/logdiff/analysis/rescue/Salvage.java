@@ -556,9 +556,6 @@ public final class Salvage {
         brokers,
         isForAll || restsOnDonor(draft) ? nodesNotGiven() : Optional.of(List.of()),
         objections,
-        !destination.isNewTopic()
-            && given.mayBeCompacted()
-            && (draft.isFilled || brokers.size() > 1 || restoresDeleted),
         start.expired().isPresent()
             || (restoresDeleted && !given.config().value(ConfigKey.RETENTION_MS).isKnown()),
         omissions().stream()

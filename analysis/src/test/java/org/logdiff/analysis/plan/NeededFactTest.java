@@ -91,7 +91,6 @@ class NeededFactTest {
             Optional.empty(),
             List.of(),
             false,
-            false,
             Optional.of(new OffsetRange(0, 9)),
             List.of(),
             ClusterIsrs.UNKNOWN);

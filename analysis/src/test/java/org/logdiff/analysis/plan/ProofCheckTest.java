@@ -160,7 +160,6 @@ class ProofCheckTest {
             Optional.empty(),
             List.of(),
             false,
-            false,
             Optional.empty(),
             List.of(),
             ClusterIsrs.UNKNOWN),

@@ -194,7 +194,6 @@ class RescueSavesTest {
             Optional.empty(),
             List.of(),
             false,
-            false,
             Optional.empty(),
             List.of(),
             ClusterIsrs.UNKNOWN);
@@ -253,7 +252,6 @@ class RescueSavesTest {
             copies,
             random.nextBoolean() ? Optional.empty() : Optional.of(List.of()),
             List.of(),
-            random.nextBoolean(),
             random.nextBoolean(),
             Optional.empty(),
             List.of(),

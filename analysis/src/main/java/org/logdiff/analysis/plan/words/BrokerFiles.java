@@ -84,6 +84,13 @@ final class BrokerFiles {
     return changing(moveForeignFilesAway(files));
   }
 
+  /** Moves the directories of partitions away, and leaves no entry for the cleaner behind. */
+  static List<Command> moveReplicasAway(List<String> partitions) {
+    return moveAway(partitions).stream()
+        .map(CheckpointEntries.resetCleaner(partitions)::then)
+        .toList();
+  }
+
   /** A running broker does not miss the files that are not Kafka's. */
   static List<Command> moveForeignFilesAway(List<String> files) {
     return toBackup("mv", "moved", files);
@@ -119,7 +126,8 @@ final class BrokerFiles {
    * @param logs the {@code .log.deleted} files, relative to the log dir
    */
   static Command undelete(String partition, List<String> logs) {
-    return Command.changing("(cd " + LOG_DIR + "/" + Shell.word(partition) + " &&", "for file in")
+    return CheckpointEntries.resetCleaner(List.of(partition))
+        .then(Command.of("(cd " + LOG_DIR + "/" + Shell.word(partition) + " &&", "for file in"))
         .and(
             logs.stream()
                 .map(log -> log.substring(log.lastIndexOf('/') + 1).replace(".log.", ".*."))
@@ -128,17 +136,17 @@ final class BrokerFiles {
         .and("mv -n \"$file\" \"${file%.deleted}\" || exit; done)");
   }
 
-  /** Gives a directory the name of a partition, and keeps the one that had that name. */
+  /**
+   * Gives a directory the name of a partition, and keeps the one that had that name. The entries in
+   * the checkpoints were those of the replaced log, whose log start offset would delete records.
+   */
   static Command putInPlace(String directory, String partition) {
     String name = Shell.path(partition);
-    return Command.changing(
-        "(cd " + LOG_DIR + " &&",
-        "[ -d " + Shell.path(directory) + " ] &&",
-        "{ [ ! -e " + name + " ] ||",
-        "mv " + name,
-        "\"$(mktemp -d \"${BACKUP_DIR:?}\"/moved.XXXXXX)\"; } &&",
-        "mv " + Shell.path(directory),
-        name + ")");
+    return Command.of("[ -d " + LOG_DIR + "/" + Shell.word(directory) + " ]")
+        .then(CheckpointEntries.resetCleaner(List.of(partition)))
+        .then(CheckpointEntries.resetLogStart(List.of(partition)))
+        .then(Command.of("(cd " + LOG_DIR + " &&", "{ [ ! -e " + name + " ] ||", "mv " + name))
+        .and(newFolder("moved") + "; } &&", "mv " + Shell.path(directory), name + ")");
   }
 
   static Command writeTopicId(String partition, String topicId) {

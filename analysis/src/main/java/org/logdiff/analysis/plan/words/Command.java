@@ -67,15 +67,22 @@ public record Command(
 
   /** The shell refuses the command unless the operator has given a variable this value. */
   Command onlyWith(String variable, String value) {
+    return of("{ [ \"${" + variable + ":?}\" = " + value + " ] || ! echo Not confirmed; }")
+        .then(this);
+  }
+
+  /** One command that runs the next one only if this one has succeeded. */
+  Command then(Command next) {
+    int shift = parts.size();
     List<String> all = new ArrayList<>(parts);
-    all.add(0, "{ [ \"${" + variable + ":?}\" = " + value + " ] || ! echo Not confirmed; } &&");
-    List<Listing> moved =
-        listings.stream()
-            .map(
-                each ->
-                    new Listing(each.from() + 1, each.until() + 1, each.lists(), each.instead()))
-            .toList();
-    return new Command(all, moved, changesFiles, readsOtherCopies);
+    all.set(shift - 1, parts.get(shift - 1) + " &&");
+    all.addAll(next.parts);
+    List<Listing> both = new ArrayList<>(listings);
+    for (Listing each : next.listings) {
+      both.add(new Listing(each.from + shift, each.until + shift, each.lists, each.instead));
+    }
+    return new Command(
+        all, both, changesFiles || next.changesFiles, readsOtherCopies || next.readsOtherCopies);
   }
 
   /** The comparison of all brokers. */

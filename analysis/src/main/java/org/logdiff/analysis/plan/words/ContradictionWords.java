@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
@@ -23,6 +24,16 @@ record ContradictionWords(Subject subject) {
           + " if (index($0, g) == 1 && f[3] ~ /^[0-9]/) has[f[1], f[2]]; next} !(($1, $2) in has)";
 
   private static final int GROUPS_NAMED = 6;
+
+  /** Their instructions have the operator move, replace or restore a directory or its segments. */
+  private static final Set<Invariant> MENDED_BY_MOVING =
+      Set.of(
+          Invariant.CHECKPOINT_ENTRIES,
+          Invariant.COMPLETED_TRANSACTIONS,
+          Invariant.TOPIC_AGE,
+          Invariant.ASSIGNMENT,
+          Invariant.DISTINCT_FILES);
+
   static final Command CONSUMER_GROUPS =
       Command.of(
           "kafka-consumer-groups.sh",
@@ -48,6 +59,9 @@ record ContradictionWords(Subject subject) {
             .brokenAt(", before ", "Do that before ");
     violated.forEach(invariant -> advice.say(instruction(invariant)));
     return advice
+        .sayIf(
+            violated.stream().anyMatch(MENDED_BY_MOVING::contains),
+            CheckpointEntries.RESET_CLEANER_BY_HAND)
         .sayIf(
             !violated.contains(Invariant.DISTINCT_FILES),
             "If the files were copied at different times, copy them again while the nodes are stopped. If they are as you intend, give the finding's fingerprint to --known; logdiff start --verbose shows it.")
@@ -105,8 +119,9 @@ record ContradictionWords(Subject subject) {
         .brokenAt(", or ", "Otherwise ")
         .say(
             "See first whether the brokers have the files, and only the copies lack them. If a backup has the segment, put it back with its indexes on every replica, each while its broker is stopped. A rebuild from another replica does not help.")
+        .say(CheckpointEntries.RESET_CLEANER_BY_HAND)
         .say(
-            "Otherwise tell the topic's consumers, find out what has deleted the files, and give the finding's fingerprint to --known.")
+            "If no backup has the segment, tell the topic's consumers, find out what has deleted the files, and give the finding's fingerprint to --known.")
         .build();
   }
 

@@ -42,8 +42,9 @@ record DirectoryWords(Subject subject) {
           .say(
               "The other directory was in use last and stays, as the other replicas follow its leader epochs. With BROKER_LOG_DIR set to the log dir "
                   + shownLogDir(directory)
-                  + ", move this one away.",
-              BrokerFiles.moveAway(List.of(directory.getFileName().toString())))
+                  + ", move this one away."
+                  + CheckpointEntries.RESETS_CLEANER,
+              BrokerFiles.moveReplicasAway(List.of(directory.getFileName().toString())))
           .in(subject.copies().originalOf(directory).getParent());
     }
     undecided.forEach(
@@ -53,8 +54,9 @@ record DirectoryWords(Subject subject) {
                     + copies
                     + " was in use last. Compare each with another replica, or look into the broker's log, and move the other one out of its log dir."));
     return advice
+        .sayIf(!undecided.isEmpty(), CheckpointEntries.RESET_CLEANER_BY_HAND)
         .say(
-            "Do not delete it. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export. "
+            "Do not delete the moved directory. If the one that stays began empty and has been the leader, the older records are nowhere else. Get them with logdiff export. "
                 + subject.writingAgain("Write again what is still wanted."))
         .build();
   }
@@ -78,6 +80,7 @@ record DirectoryWords(Subject subject) {
           .brokenAt(", and move it", "Then move that directory")
           .say(
               "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
+          .say(CheckpointEntries.RESET_CLEANER_BY_HAND)
           .build();
     }
     return subject
@@ -85,8 +88,9 @@ record DirectoryWords(Subject subject) {
             "Move " + named() + " on " + subject.broker() + " away, which has the wrong topic id")
         .say("Check that kafka-topics.sh --describe shows another id than its partition.metadata.")
         .say(
-            "Then move the directory out of the log dir, and keep it.",
-            BrokerFiles.moveAway(subject.directories()))
+            "Then move the directory out of the log dir, and keep it."
+                + CheckpointEntries.RESETS_CLEANER,
+            BrokerFiles.moveReplicasAway(subject.directories()))
         .build();
   }
 
@@ -111,7 +115,7 @@ record DirectoryWords(Subject subject) {
         .say(
             "If none has: "
                 + subject.checks(BROKER_STOPPED)
-                + " Move the directory in use out of the log dir, and give its name to the directory that has the records.",
+                + " Move the directory in use out of the log dir, and give its name to the directory that has the records. The command first removes the checkpoint entries of the directory in use, which could delete records or bring deleted keys back.",
             commands)
         .asking(STOP)
         .sayIf(subject.has(WRITE_TOPIC_ID_BY_HAND), FileWords.WRITE_TOPIC_ID)

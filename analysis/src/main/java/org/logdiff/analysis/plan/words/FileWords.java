@@ -309,7 +309,8 @@ record FileWords(Subject subject) {
                 "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.")
             .sayIf(
                 subject.has(INSPECT_FOREIGN_LOG),
-                "Where a directory may hold another partition's log, look at its records with logdiff inspect first. If they are another partition's, move the directory out of the log dir and run logdiff start again: a follower does not replace such a log by itself.");
+                "Where a directory may hold another partition's log, look at its records with logdiff inspect first. If they are another partition's, move the directory out of the log dir and run logdiff start again: a follower does not replace such a log by itself.")
+            .say(CheckpointEntries.RESET_CLEANER_BY_HAND);
     List<Command> exports =
         subject.action().directories().futuresToExport().stream()
             .map(
@@ -348,7 +349,7 @@ record FileWords(Subject subject) {
                 + " back")
         .withConditionBelow("put")
         .say(
-            "Take the suffix .deleted off their files.",
+            "Take the suffix .deleted off their files." + CheckpointEntries.RESETS_CLEANER,
             subject.targets().stream()
                 .map(target -> BrokerFiles.undelete(target.partition(), target.files()))
                 .toList())

@@ -521,7 +521,7 @@ record RebuildWords(Subject subject) {
     List<String> proven =
         subject.directories().stream().filter(each -> !unconfirmed.contains(each)).toList();
     Command[] onceConfirmed =
-        BrokerFiles.moveAway(unconfirmed).stream()
+        BrokerFiles.moveReplicasAway(unconfirmed).stream()
             .map(each -> each.onlyWith(confirmation(), confirmed()))
             .toArray(Command[]::new);
     return beforeRebuild(advice)
@@ -546,8 +546,9 @@ record RebuildWords(Subject subject) {
             "Move "
                 + subject.one(
                     "the directory away, and keep it.",
-                    "the directories away from each log dir, and keep them."),
-            proven.isEmpty() ? List.of(onceConfirmed) : BrokerFiles.moveAway(proven))
+                    "the directories away from each log dir, and keep them.")
+                + CheckpointEntries.RESETS_CLEANER,
+            proven.isEmpty() ? List.of(onceConfirmed) : BrokerFiles.moveReplicasAway(proven))
         .sayIf(
             !proven.isEmpty() && !unconfirmed.isEmpty(),
             "Only if you have set "

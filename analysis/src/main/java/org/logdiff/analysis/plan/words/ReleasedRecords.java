@@ -270,6 +270,6 @@ public final class ReleasedRecords {
         ? "stop the node, keep a copy of its __cluster_metadata-0, and replace all in it but quorum-state with the files of the node whose metadata log is the latest (logdiff start --beside names it). Never leave a controller without this directory: it can cost all topics."
         : "stop its broker, move the directory "
             + partition
-            + " out of the log dir, check that the broker has left both the ISR and the ELR, and only then start it again.";
+            + " out of the log dir, remove its entry from cleaner-offset-checkpoint (logdiff explain cleaner-checkpoint-out-of-range has the command), check that the broker has left both the ISR and the ELR, and only then start it again.";
   }
 }

@@ -188,23 +188,19 @@ public final class RescueWords {
             .on(Nodes.of(copy.broker()));
       }
     }
-    String where = brokers.size() > 1 ? "on each" : "there";
-    if (replacement.resetsCleaner()) {
-      advice
-          .say(
-              "Make the cleaner start over "
-                  + where
-                  + ", or it could remove a tombstone and keep its value.",
-              reset("cleaner-offset-checkpoint"))
-          .on(replacement.salvagedNodes());
-    }
+    String where = isEmptyThere || brokers.size() > 1 ? "on each" : "there";
+    advice
+        .say(
+            "Reset the cleaner's checkpoint " + where + ", or deleted keys can come back.",
+            CheckpointEntries.resetCleaner(List.of(name)))
+        .on(replacement.nodes());
     if (replacement.resetsLogStart()) {
       advice
           .say(
               "Reset the stored log start offset "
                   + where
                   + ", or the broker deletes the records again.",
-              reset("log-start-offset-checkpoint"))
+              CheckpointEntries.resetLogStart(List.of(name)))
           .on(replacement.salvagedNodes());
     }
     if (!isEmptyThere) {
@@ -212,12 +208,6 @@ public final class RescueWords {
           "The old directory of " + name + " is in BACKUP_DIR. " + SaveWords.putBackFromCopy(true));
     }
     return advice.risk(replacement.causesDowntime() ? downtime() : null);
-  }
-
-  private Command reset(String checkpoint) {
-    String entry = topic.replace(".", "\\.") + " " + replacement.partition().partition() + " ";
-    return Command.changing("sed -i", Shell.quoted("s/^\\(" + entry + "\\).*/\\10/"))
-        .and(BrokerFiles.LOG_DIR + "/" + checkpoint);
   }
 
   private String downtime() {

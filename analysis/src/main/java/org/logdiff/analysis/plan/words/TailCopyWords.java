@@ -67,6 +67,16 @@ record TailCopyWords(Subject subject) {
                   extract(rows))
               .on(Nodes.of(source));
         });
+    List<String> cleanedBeyondEnd =
+        tails.keySet().stream().filter(each -> tails.get(each).mayBeTakenForCleaned()).toList();
+    if (!cleanedBeyondEnd.isEmpty()) {
+      advice
+          .say(
+              "On %s, reset the cleaner's checkpoint in each log dir. Otherwise the cleaner can take the copied batches for compacted, and bring deleted keys back."
+                  .formatted(recipient.name()),
+              CheckpointEntries.resetCleaner(cleanedBeyondEnd))
+          .on(Nodes.of(recipient));
+    }
     return advice
         .say(
             "Copy the contents of each folder %s into that folder of the backup directory on %s (%s in all). There, add the batches to each log dir, as the user that runs Kafka. The command keeps every intact batch, and skips a log that has changed since logdiff read it."

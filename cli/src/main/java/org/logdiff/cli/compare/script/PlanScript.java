@@ -35,6 +35,7 @@ import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.analysis.plan.ShortReplicas;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.CheckpointEntries;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.SaveWords;
 import org.logdiff.analysis.plan.words.Shell;
@@ -152,6 +153,8 @@ public final class PlanScript {
             .collect(Collectors.joining(" ", "SCHEMA_OPTIONS=(", ")")));
     script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
+    script.line(
+        "RESET_CLEANER=" + Shell.quoted(CheckpointEntries.resetCleaner(List.of("NAMES")).text()));
     steps.write();
     keyRows.writeTables(script);
     script.identity(

@@ -494,13 +494,14 @@ rebuild_by_hand() {
   by_hand_while_paused
 }
 
-# is_moved LOG_DIRS: whether none of these log dirs has a partition of $work/rows.
+# is_moved LOG_DIRS: whether none of these log dirs has a partition of $work/rows, or its cleaner entry.
 is_moved() {
   local topic partition directory directories
   IFS=, read -ra directories <<<"$1"
   while read -r topic partition _; do
     for directory in "${directories[@]}"; do
       [ ! -e "$directory/$topic-$partition" ] || is_reached=false
+      ! grep -qs "^${topic//./[.]} $partition " "$directory/cleaner-offset-checkpoint" || is_reached=false
     done
   done <"$work/rows"
 }
@@ -509,9 +510,11 @@ have_directories_moved() {
   local directories
   say "On the host of broker $1, move these directories out of its log dirs, and keep them. Do not start the broker yet."
   awk '{ print "  " $1 "-" $2 }' "$work/rows"
-  confirm 'Are they moved?'
+  say "Also run this there, with BROKER_LOG_DIR set to each log dir. Otherwise the cleaner can bring deleted keys back."
+  say "  ${RESET_CLEANER/NAMES/$(awk '{ printf "%s%s-%s", (NR > 1 ? " " : ""), $1, $2 }' "$work/rows")}"
+  confirm 'Are they moved, and has that command succeeded?'
   if "$acts" && directories=$(log_dirs_of "$1"); then
-    await "the directories have left $directories" is_moved "$directories"
+    await "the directories have left $directories, and its cleaner-offset-checkpoint" is_moved "$directories"
   fi
 }
 

@@ -34,6 +34,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.CheckpointEntries;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
@@ -426,6 +427,12 @@ class PlanScriptTest {
     tools.environment.put("BROKER_LOG_DIR", logDir.toString());
     answering("yes\nyes\n").ends(1, "the directories have left").never("Start broker");
     Files.delete(logDir.resolve("foo-0"));
+    Path cleaned = logDir.resolve("cleaner-offset-checkpoint");
+    Files.writeString(cleaned, "0\n2\nfoo 0 7\nfoo 1 9\n");
+    answering("yes\nyes\n")
+        .ends(1, CheckpointEntries.resetCleaner(List.of("foo-0")).text(), "directories have left")
+        .never("Start broker");
+    Files.writeString(cleaned, "0\n1\nfoo 1 9\n");
     cluster.refusals.put("logdiff start", Answer.failed("DO NOT START"));
     answering("yes\nyes\n").ends(1, "DO NOT START", "Do you accept").never("Start broker");
     cluster.refusals.clear();
