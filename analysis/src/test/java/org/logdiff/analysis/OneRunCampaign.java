@@ -137,8 +137,7 @@ final class OneRunCampaign {
   private static boolean hidesCondition(PlanOutline.Line line) {
     List<Precondition> needed =
         line.step().actions().stream().flatMap(each -> each.preconditions().stream()).toList();
-    if (line.step().phase() == Phase.MOVE_AFTER_ANSWER
-        || needed.contains(Precondition.SOURCE_HAS_DECIDED_KEYS)) {
+    if (needed.contains(Precondition.SOURCE_HAS_DECIDED_KEYS)) {
       return !line.title().matches("If the answer .*|After the answer.* (only if|up to) .*");
     }
     return line.step().phase() == Phase.REBUILD

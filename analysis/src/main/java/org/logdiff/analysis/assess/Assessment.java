@@ -15,7 +15,6 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
-import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -38,6 +37,7 @@ public final class Assessment {
   private final List<Finding> allFindings;
   private final List<AssessedReplica> replicas;
   private final boolean isContradictory;
+  private final List<AssessedReplica> provenSources;
   private final Optional<KeyRepair> keyRepair;
   private final Optional<ExtraValues> extraValues;
 
@@ -48,7 +48,8 @@ public final class Assessment {
         new ReplicaStates(allFindings, facts.comparison().notExamined(), facts.placement());
     replicas = states.of(facts.replicas());
     isContradictory = states.isContradictory();
-    keyRepair = correct().isEmpty() ? KeyRepair.of(this) : Optional.empty();
+    provenSources = restsOnSilence(correct()) ? List.of() : correct();
+    keyRepair = provenSources.isEmpty() ? KeyRepair.of(this) : Optional.empty();
     extraValues = keyRepair.flatMap(repair -> ExtraValues.of(this, repair));
   }
 
@@ -156,9 +157,37 @@ public final class Assessment {
     return replicas.stream().filter(replica -> replica.name().equals(name)).findFirst();
   }
 
-  /** Those that others may be rebuilt from. */
+  /** Those that the diagnosis clears. A plan asks {@link #provenSources} instead. */
   public List<AssessedReplica> correct() {
     return replicas(ReplicaState.CORRECT);
+  }
+
+  /**
+   * The replicas that others may be rebuilt from without a question. These are the correct ones,
+   * unless a key would change on one replica's silence.
+   */
+  public List<AssessedReplica> provenSources() {
+    return provenSources;
+  }
+
+  /** Whether giving the other replicas what these have changes a key on one replica's silence. */
+  public boolean restsOnSilence(List<AssessedReplica> sources) {
+    Silence silence = silence();
+    return silence.exists()
+        && sources.stream()
+            .anyMatch(
+                source ->
+                    replicas.stream()
+                        .filter(other -> !sources.contains(other))
+                        .anyMatch(
+                            other ->
+                                silence.separates(
+                                    replicas.indexOf(source), replicas.indexOf(other))));
+  }
+
+  /** In a topic that is not compacted, no cleaner can have removed a record that is absent. */
+  public Silence silence() {
+    return disputes().silence().exists() && mayBeCompacted() ? disputes().silence() : Silence.NONE;
   }
 
   /** The keys on which the logs differ. */
@@ -183,18 +212,21 @@ public final class Assessment {
     return !isInternal() && application().isEmpty();
   }
 
-  /** False if min.insync.replicas is known to need every replica. */
+  /**
+   * False if min.insync.replicas is known to need every replica, or if a rebuild would copy a
+   * leader that was not compared.
+   */
   public boolean allowsRebuild() {
-    return !placement().isKnown() || placement().replicas().size() > minInSyncReplicas().orElse(1);
+    return !placement().isKnown()
+        || (placement().replicas().size() > minInSyncReplicas().orElse(1) && !isLeaderUnseen());
   }
 
-  /** Whether the loss of a segment on a replica is a possible cause of another's finding. */
-  public boolean mayHaveLostSegment(AssessedReplica replica) {
-    return findings().stream()
-        .flatMap(each -> each.readings().stream())
-        .filter(cause -> replica.name().equals(cause.replica()))
-        .flatMap(cause -> cause.faults().stream())
-        .anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT);
+  /** Whether the partition was compared without the replica of its leader. */
+  public boolean isLeaderUnseen() {
+    return isCompared()
+        && unseen().exist()
+        && placement().leader() >= 0
+        && replicas.stream().map(AssessedReplica::broker).noneMatch(placement()::isLeader);
   }
 
   /** Whether a replica lacks a transaction marker, at least by the most likely cause. */
@@ -222,7 +254,7 @@ public final class Assessment {
             .map(repair -> allowsRebuild() || !repair.rebuilt().isEmpty())
             .orElseGet(
                 () ->
-                    !correct().isEmpty()
+                    !provenSources.isEmpty()
                         && KeyRepair.differsOnlyInKeys(this)
                         && doCorrectReplicasDecideKeys());
   }
@@ -274,9 +306,9 @@ public final class Assessment {
     return extraValues;
   }
 
-  /** The replicas that a rebuild copies: the correct ones, or those of the {@link #keyRepair}. */
+  /** The replicas that a rebuild copies: the proven sources, or those of the {@link #keyRepair}. */
   public List<AssessedReplica> sources() {
-    return keyRepair.map(KeyRepair::sources).orElseGet(this::correct);
+    return keyRepair.map(KeyRepair::sources).orElse(provenSources);
   }
 
   /**
@@ -304,7 +336,7 @@ public final class Assessment {
         .anyMatch(each -> each.mayBeOfIncompleteCopy() && replica.name().equals(each.replica()));
   }
 
-  /** The names of the replicas that others may be rebuilt from, in the order of the replicas. */
+  /** The names of the correct replicas, in the order of the replicas. */
   public List<String> correctNames() {
     return correct().stream().map(AssessedReplica::name).toList();
   }
@@ -418,11 +450,12 @@ public final class Assessment {
     return question().filter(Premises.Question::awaitsAnswer).isPresent();
   }
 
-  /** The lost tombstones whose keys are deleted, whichever of the possible causes is true. */
+  /**
+   * The lost tombstones whose keys are deleted, whichever of the possible causes is true, and on
+   * more than one replica's silence.
+   */
   public List<Finding> deletedKeys() {
-    return hasUnreadableReplica()
-        ? List.of()
-        : DeletedKeys.of(facts.findings(), allFindings, facts.replicas());
+    return hasUnreadableReplica() ? List.of() : DeletedKeys.of(this);
   }
 
   public boolean hasUnreadableReplica() {

@@ -3,6 +3,10 @@ package org.logdiff.analysis.assess;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.KeyIndex;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
@@ -11,17 +15,36 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.Bytes;
 
 /**
- * The lost tombstones that may be written again: every possible cause has the key deleted, and no
- * later record of it can be out of sight or undecided.
+ * The lost tombstones that may be written again: every possible cause has the key deleted, more
+ * than one replica's silence speaks for that, and no later record of the key can be out of sight or
+ * undecided.
  */
 final class DeletedKeys {
   private DeletedKeys() {}
 
-  /**
-   * @param shown the findings to choose from
-   * @param all those and the known ones
-   */
-  static List<Finding> of(List<Finding> shown, List<Finding> all, List<ReplicaSummary> replicas) {
+  /** Findings that {@code --known} hides can speak against a key, but are not returned. */
+  static List<Finding> of(Assessment partition) {
+    List<Finding> deleted =
+        of(partition.findings(), partition.allFindings(), partition.facts().replicas());
+    if (deleted.isEmpty() || !partition.silence().exists()) {
+      return deleted;
+    }
+    List<Disputes.Key> inQuestion =
+        LazyList.filter(partition.disputes().keys(), Disputes.Key::isDeletionInQuestion);
+    try (KeyIndex index = new KeyIndex(PagePool.unlimited(), inQuestion.size())) {
+      inQuestion.forEach(key -> index.add(KeyHash.of(key.bytes())));
+      // A finding stands for all keys with the same evidence, so they are left out together.
+      return deleted.stream()
+          .filter(
+              finding ->
+                  FurtherKeys.keys(List.of(finding)).stream()
+                      .allMatch(key -> index.numberOf(KeyHash.of(key)) < 0))
+          .toList();
+    }
+  }
+
+  private static List<Finding> of(
+      List<Finding> shown, List<Finding> all, List<ReplicaSummary> replicas) {
     if (leaveOffsetsUncovered(replicas) || all.stream().anyMatch(DeletedKeys::mayHideAnyKey)) {
       return List.of();
     }

@@ -15,6 +15,7 @@ import org.logdiff.format.Bytes;
  * @param highestOffset no record of the keys lies above it; MAX_VALUE if only the keys can tell
  * @param endOffset the records from this offset on were not yet written or not yet committed
  * @param stuck the replicas on which a transaction is open that has ended on another replica
+ * @param silence about all the keys together
  * @param unexpired of an internal topic, the keys that Kafka is not known to have expired
  * @param assumedRetention the setting and its default, if only that makes the other keys expired
  * @param mayHaveLed whether a replica that differs may have been the leader since it has differed
@@ -24,6 +25,7 @@ public record Disputes(
     long highestOffset,
     long endOffset,
     Set<Integer> stuck,
+    Silence silence,
     List<Key> unexpired,
     Optional<String> assumedRetention,
     boolean mayHaveLed,
@@ -32,14 +34,27 @@ public record Disputes(
 
   /** Before the expiry and the earlier leaders are known. */
   public static Disputes of(List<Key> keys, long endOffset, Set<Integer> stuck) {
-    return of(keys, Long.MAX_VALUE, endOffset, stuck);
+    return of(
+        keys,
+        Long.MAX_VALUE,
+        endOffset,
+        stuck,
+        keys.stream().map(Key::silence).reduce(Silence.NONE, Silence::and));
   }
 
   /** The same, for keys that may be too many to read them for their offsets. */
   public static Disputes of(
-      List<Key> keys, long highestOffset, long endOffset, Set<Integer> stuck) {
+      List<Key> keys, long highestOffset, long endOffset, Set<Integer> stuck, Silence silence) {
     return new Disputes(
-        keys, highestOffset, endOffset, stuck, keys, Optional.empty(), true, Downstream.UNKNOWN);
+        keys,
+        highestOffset,
+        endOffset,
+        stuck,
+        silence,
+        keys,
+        Optional.empty(),
+        true,
+        Downstream.UNKNOWN);
   }
 
   /**
@@ -62,13 +77,23 @@ public record Disputes(
    * @param committed by replica, the last record that is neither aborted nor open there
    * @param open by replica, a later record of a transaction that has ended on another replica
    */
-  public record Key(KeyEvidence key, List<Last> committed, List<Last> open) {
+  public record Key(KeyEvidence key, List<Last> committed, List<Last> open, Silence silence) {
     public Bytes bytes() {
       return key.bytes();
     }
 
     public boolean hasValueOn(int replica) {
       return committed.get(replica).isValue() || open.get(replica).isValue();
+    }
+
+    /** Whether only the silence of a replica speaks for a tombstone. */
+    boolean isDeletionInQuestion() {
+      for (int r = 0; r < committed.size(); r++) {
+        if (!committed.get(r).isValue() && !silence.isOf(r)) {
+          return false;
+        }
+      }
+      return silence.exists();
     }
 
     /** Whether some replicas have neither a committed value nor a tombstone. */
@@ -105,6 +130,7 @@ public record Disputes(
         Long.MAX_VALUE,
         endOffset,
         stuck,
+        silence,
         notExpired,
         assumedRetention,
         mayHaveLed,
@@ -117,6 +143,7 @@ public record Disputes(
         highestOffset,
         endOffset,
         stuck,
+        silence,
         unexpired,
         assumedRetention,
         mayWrongReplicaHaveLed,
@@ -125,11 +152,19 @@ public record Disputes(
 
   public Disputes withAssumedRetention(Optional<String> setting) {
     return new Disputes(
-        keys, highestOffset, endOffset, stuck, unexpired, setting, mayHaveLed, downstream);
+        keys, highestOffset, endOffset, stuck, silence, unexpired, setting, mayHaveLed, downstream);
   }
 
   public Disputes with(Downstream other) {
     return new Disputes(
-        keys, highestOffset, endOffset, stuck, unexpired, assumedRetention, mayHaveLed, other);
+        keys,
+        highestOffset,
+        endOffset,
+        stuck,
+        silence,
+        unexpired,
+        assumedRetention,
+        mayHaveLed,
+        other);
   }
 }

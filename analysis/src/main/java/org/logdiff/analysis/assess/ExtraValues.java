@@ -19,7 +19,8 @@ import org.logdiff.format.Bytes;
 /**
  * The shortcut of a {@link KeyRepair} in which every key in doubt is a value that some replicas
  * have and the others lack. If the owners say that a sample of these keys was deleted, the holders
- * can be rebuilt. A sample decides no other key, so nothing is written.
+ * can be rebuilt. A sample decides no other key, so nothing is written, and a key that would change
+ * on one replica's silence rules the shortcut out.
  *
  * @param holders the replicas that are rebuilt if the keys were deleted
  * @param sources the replicas that are correct if the keys were deleted
@@ -54,6 +55,7 @@ public record ExtraValues(
     return !partition.mayBeWritten()
             || inDoubt.isEmpty()
             || sources.isEmpty()
+            || partition.restsOnSilence(sources)
             || partition.findings().stream()
                 .anyMatch(each -> KindTable.of(each).divergence() == Divergence.ALREADY_TRUNCATED)
             || doubted.stream().anyMatch(ExtraValues::speaksAgainstDeletion)

@@ -1,10 +1,13 @@
 package org.logdiff.analysis.assess;
 
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
@@ -13,9 +16,9 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
- * The repair of a partition in which no replica is proven correct: every disputed key is saved and
- * decided, and all replicas then get what was decided. That is safe under every cause, because the
- * disputed keys are all that a compacted topic can lose (docs/internals/semantics.md, 5.9). A
+ * The repair of a partition without {@link Assessment#provenSources}: every disputed key is saved
+ * and decided, and all replicas then get what was decided. That is safe under every cause, because
+ * the disputed keys are all that a compacted topic can lose (docs/internals/semantics.md, 5.9). A
  * rebuild sends no event to consumers, so keys are written only where no replica can be copied.
  *
  * @param sources the replicas that lead meanwhile, and that a rebuild copies
@@ -33,6 +36,13 @@ public record KeyRepair(
     boolean areSourcesLikelyRight,
     boolean writesKeys) {
 
+  private static final Set<FindingKind> TRANSACTION_INDEX_FAULTS =
+      EnumSet.of(
+          FindingKind.TRANSACTION_INDEX_MISSING_ENTRY,
+          FindingKind.TRANSACTION_INDEX_UNFOUNDED_ENTRY,
+          FindingKind.TRANSACTION_INDEX_WRONG_ENTRY,
+          FindingKind.DAMAGED_TRANSACTION_INDEX);
+
   /** What a replica needs, from the best source of a rebuild to the worst. */
   private enum Need {
     NOTHING,
@@ -40,13 +50,14 @@ public record KeyRepair(
     WRITTEN_KEYS,
     /** The replica may have given a transaction the wrong outcome. */
     REBUILD,
-    /** A copy of the replica would be stuck, or would lack the latest records. */
+    /** A copy of the replica would be stuck, have wrong outcomes, or lack the latest records. */
     REBUILD_FROM_OTHER
   }
 
   /** Empty if the partition differs in more than keys, or if no replica can be the source. */
   static Optional<KeyRepair> of(Assessment partition) {
-    if (!differsOnlyInKeys(partition) || partition.isRepairedByProvenTombstones()) {
+    if (!differsOnlyIn(partition, partition.silence().exists())
+        || partition.isRepairedByProvenTombstones()) {
       return Optional.empty();
     }
     Map<AssessedReplica, Need> needs = new HashMap<>();
@@ -68,7 +79,9 @@ public record KeyRepair(
             .filter(
                 each ->
                     needs.get(each).compareTo(Need.REBUILD) >= 0
-                        || (least == Need.NOTHING && each.is(ReplicaState.WRONG)))
+                        || (least == Need.NOTHING
+                            && each.is(ReplicaState.WRONG)
+                            && !partition.restsOnSilence(sources)))
             .toList();
     List<AssessedReplica> eligible =
         current.stream()
@@ -99,7 +112,8 @@ public record KeyRepair(
       return new KeyRepair(sources, faulty, faulty, eligible, false, true);
     }
     List<AssessedReplica> copied =
-        agreement.majorityOf(likely.isEmpty() ? sources : likely, partition.placement());
+        agreement.majorityOf(
+            likely.isEmpty() ? withLiveKeys(partition) : likely, partition.placement());
     List<AssessedReplica> differing =
         partition.replicas().stream()
             .filter(each -> faulty.contains(each) || agreement.differ(copied.get(0), each))
@@ -107,6 +121,15 @@ public record KeyRepair(
     boolean writes = mayWrite && !partition.allowsRebuild() && !differing.equals(faulty);
     return new KeyRepair(
         copied, writes ? faulty : differing, faulty, eligible, !likely.isEmpty(), writes);
+  }
+
+  /** The sources that are not shown to lack live keys; all sources if each of them does. */
+  private List<AssessedReplica> withLiveKeys(Assessment partition) {
+    List<AssessedReplica> whole =
+        sources.stream()
+            .filter(each -> !TooFewOffsets.areLackedBy(each.name(), partition.findings()))
+            .toList();
+    return whole.isEmpty() ? sources : whole;
   }
 
   /** Whether the files speak against the deletion of keys that some replica lacks. */
@@ -126,15 +149,25 @@ public record KeyRepair(
    * written, and the keys that {@code --known} mutes would not be saved.
    */
   public static boolean differsOnlyInKeys(Assessment partition) {
+    return differsOnlyIn(partition, false);
+  }
+
+  /**
+   * @param orIndexes whether a transaction index may be faulty too. The disputed keys go by each
+   *     replica's own index, so such a fault hides no key.
+   */
+  private static boolean differsOnlyIn(Assessment partition, boolean orIndexes) {
     DifferingKeys keys = partition.facts().comparison().differingKeys();
-    return partition.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect)
+    Predicate<Finding> isOfIndex =
+        each -> orIndexes && TRANSACTION_INDEX_FAULTS.contains(each.kind());
+    return partition.findings().stream().anyMatch(isOfIndex.or(KindMeaning::asksWhoIsCorrect))
         && !partition.isMetadataLog()
         && !partition.hasUnreadableReplica()
         && !partition.hasUnlistedFindings()
         && !keys.hasUnreadableRecords()
         && keys.notListed() == 0
         && partition.facts().knownFindings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)
-        && partition.allFindings().stream().allMatch(KeyRepair::costsOnlyKeys)
+        && partition.allFindings().stream().allMatch(isOfIndex.or(KeyRepair::costsOnlyKeys))
         && keys.disputes().areKnown();
   }
 
@@ -158,6 +191,11 @@ public record KeyRepair(
                 each -> replica.name().equals(each.replica()) && KindMeaning.asksWhoIsCorrect(each))
             .toList();
     if (partition.disputes().stuck().contains(number)
+        || partition.findings().stream()
+            .anyMatch(
+                each ->
+                    replica.name().equals(each.replica())
+                        && TRANSACTION_INDEX_FAULTS.contains(each.kind()))
         || (!own.isEmpty() && (partition.isStopped(replica) || partition.isOutOfSync(replica)))) {
       return Need.REBUILD_FROM_OTHER;
     }

@@ -61,7 +61,7 @@ public final class OutdatedValues {
   /**
    * Whether the replica has a committed value of the key that another one has compacted away.
    *
-   * @param mayHaveLost for a replica, whether the key is among those of {@link #ofLostRange}
+   * @param mayHaveLost for a replica, whether its lack of the value proves no compaction
    */
   public boolean has(Disputes.Key key, int replica, IntPredicate mayHaveLost) {
     long offset = key.committed().get(replica).valueOffset();

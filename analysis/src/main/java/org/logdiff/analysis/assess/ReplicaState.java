@@ -24,6 +24,6 @@ public enum ReplicaState {
   NOT_COMPARED,
   /** Nothing speaks against it, but it ends too early to tell. */
   BEHIND,
-  /** Nothing speaks against it, and others may be rebuilt from it. */
+  /** Nothing speaks against it, and it covers everything that others lack. */
   CORRECT
 }

@@ -66,7 +66,7 @@ public record ApplicationQuestion(
         names(
             all,
             each ->
-                !each.correct().isEmpty()
+                !each.provenSources().isEmpty()
                     && !each.restsOnStatement()
                     && !each.disputes().keys().isEmpty()
                     && each.names(ReplicaState.WRONG).containsAll(rebuilt));

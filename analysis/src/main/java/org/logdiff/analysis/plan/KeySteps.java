@@ -55,10 +55,6 @@ final class KeySteps {
     return Stream.concat(actions.stream(), further).toList();
   }
 
-  boolean asksOwners() {
-    return asksAboutKeys || asksAboutEntries;
-  }
-
   /** Whether the replica stays as it is if the decisions contradict the sources. */
   boolean isRebuiltOnlyForKeys(AssessedReplica replica) {
     return assessment.keyRepair().filter(repair -> !repair.faulty().contains(replica)).isPresent();

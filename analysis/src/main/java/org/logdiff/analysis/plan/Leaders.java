@@ -128,7 +128,8 @@ public record Leaders(Assessment assessment) {
   boolean mustMove() {
     Placement placement = assessment.placement();
     List<AssessedReplica> lacking = assessment.wrong();
-    if (!assessment.isCompared() || candidates().isEmpty()) {
+    // A leader that was not compared may be the only correct replica.
+    if (!assessment.isCompared() || candidates().isEmpty() || assessment.isLeaderUnseen()) {
       return false;
     }
     if (lacking.isEmpty()) {
@@ -161,10 +162,8 @@ public record Leaders(Assessment assessment) {
     if (assessment.sources().isEmpty() || !placement.isKnown()) {
       return false;
     }
-    return (placement.leader() >= 0
-            && assessment.replicas().stream().noneMatch(each -> placement.isLeader(each.broker())))
-        || (assessment.unseen().includePreferredLeader()
-            && placement.isr().contains(assigned().get(0)));
+    return assessment.unseen().includePreferredLeader()
+        && placement.isr().contains(assigned().get(0));
   }
 
   /**

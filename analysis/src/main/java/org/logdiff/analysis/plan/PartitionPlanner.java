@@ -314,41 +314,36 @@ final class PartitionPlanner {
   }
 
   /**
-   * Row "wrong leader". A move loses no record, but a replica that catches up copies the new
-   * leader's faults.
+   * Row "wrong leader". A move loses no record, so it never waits for an answer. But a replica that
+   * catches up copies the new leader's faults. If the files show that the next leader lacks live
+   * keys, only a rebuild from that replica is a reason to move.
    */
   private void moveLeadership(List<Finding> findings) {
     Leaders leaders = new Leaders(assessment);
     Placement placement = assessment.placement();
     boolean hidesLiveKeys =
         leaders.next().stream()
-            .anyMatch(
-                next ->
-                    TooFewOffsets.areLackedBy(next.name(), assessment.findings())
-                        || assessment.mayHaveLostSegment(next));
+            .anyMatch(next -> TooFewOffsets.areLackedBy(next.name(), assessment.findings()));
     if (!leaders.mustMove()
         || waitsForSalvage()
-        || (!hasSource && (hidesLiveKeys || !placement.outOfIsr().isEmpty()))) {
+        || (hidesLiveKeys && !isAnyRebuilt())
+        || (!hasSource && !placement.outOfIsr().isEmpty())) {
       return;
     }
-    // Where no cause is the most likely, the move could hide keys that exist from consumers.
-    boolean waitsForAnswer =
-        keys.asksOwners()
-            && (hidesLiveKeys || assessment.lacking().isEmpty())
-            && leaders.awaited().isEmpty();
-    PartitionActions.Draft move =
-        actions
-            .add(MOVE_LEADERSHIP, null, findings)
-            .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
-    if (waitsForAnswer) {
-      keys.afterDecision(move).in(Phase.MOVE_AFTER_ANSWER);
-    }
+    actions
+        .add(MOVE_LEADERSHIP, null, findings)
+        .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
     if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
       actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
     }
   }
 
-  /** No replica is known to be correct. */
+  private boolean isAnyRebuilt() {
+    return assessment.replicas().stream()
+        .anyMatch(each -> actions.has(REBUILD_BY_REASSIGNMENT, each));
+  }
+
+  /** No replica may be copied without a question. */
   private void decide(List<Finding> findings) {
     if (assessment.awaitsAnswer()) { // open question
       actions.add(DECIDE, null, findings);

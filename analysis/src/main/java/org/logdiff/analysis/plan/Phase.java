@@ -20,9 +20,6 @@ public enum Phase {
   CATCH_UP,
   /** The question about keys. No earlier step rests on its answer. */
   ASK_OWNERS,
-  /** A move of the leadership for which only the owners' answer speaks. */
-  MOVE_AFTER_ANSWER,
-
   REBUILD,
   START,
   WRITE,

@@ -36,9 +36,7 @@ public final class Planner {
 
   private Planner(List<Action> ofPartitions, List<Assessment> partitions) {
     questions = ApplicationQuestion.in(ofPartitions, partitions);
-    actions =
-        untilStartsAreSimulated(
-            TailCopies.whereNeeded(merged(ofPartitions.stream().map(this::movedEarly).toList())));
+    actions = untilStartsAreSimulated(TailCopies.whereNeeded(merged(ofPartitions)));
     starts = new FirstStarts(actions);
   }
 
@@ -67,28 +65,6 @@ public final class Planner {
     List<Action> needed =
         StartOrder.addedTo(KeySteps.savingAll(SharedProducers.keptRunningIn(actions)), partitions);
     return new Planner(UntilAnswered.of(needed), partitions).plan(needed, partitions);
-  }
-
-  /**
-   * A task can restore at any time, so a broker that is proven wrong elsewhere stops leading now.
-   */
-  private Action movedEarly(Action action) {
-    Target target = action.targets().get(0);
-    boolean isUrgent =
-        action.phase() == Phase.MOVE_AFTER_ANSWER
-            && target
-                .assessment()
-                .application()
-                .map(questions::get)
-                .filter(question -> question.isProposed() && !question.provenIn().isEmpty())
-                .isPresent();
-    return isUrgent
-        ? new Action(
-            action.type(),
-            Phase.MOVE_LEADERSHIP,
-            null,
-            List.of(target.requiring(action.type().preconditions())))
-        : action;
   }
 
   private Stream<Action> byApplication(Action action) {
@@ -318,9 +294,15 @@ public final class Planner {
           action,
           ClusterAction.ASK_ABOUT_KEYS,
           target -> target.assessment().extraValues().isPresent());
-      addAs(questions, action, ClusterAction.DECIDE, target -> target.assessment().awaitsAnswer());
+      addAs(questions, action, ClusterAction.DECIDE, Planner::mayPastDecide);
     }
     return questions;
+  }
+
+  /** No statement about the past replaces the question about a key that would change on silence. */
+  private static boolean mayPastDecide(Target target) {
+    Assessment partition = target.assessment();
+    return partition.awaitsAnswer() && !partition.restsOnSilence(partition.sources());
   }
 
   /** Brokers are rebuilt, and have their files repaired, one after the other. */

@@ -36,7 +36,7 @@ final class ProofCheck {
     return switch (fact) {
       case SOURCE_IS_CORRECT ->
           partition.isCompared()
-              ? onlyIf(!partition.correct().isEmpty(), ofVerdict)
+              ? onlyIf(!partition.provenSources().isEmpty(), ofVerdict)
               : checked(target, Precondition.SOURCE_COMPARED);
       case SOURCE_DIFFERS_ONLY_IN_KEYS ->
           onlyIf(
@@ -49,7 +49,7 @@ final class ProofCheck {
           partition.disputes().keys().isEmpty()
               ? Source.EVIDENCE
               : checked(target, Precondition.DISPUTED_VALUES_SAVED);
-      case EACH_KEY_IS_DECIDED -> partition.correct().isEmpty() ? decided(target) : ofVerdict;
+      case EACH_KEY_IS_DECIDED -> partition.provenSources().isEmpty() ? decided(target) : ofVerdict;
       case TOPIC_IS_NOT_INTERNAL -> onlyIf(partition.mayBeWritten(), Source.EVIDENCE);
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
       case OUTAGE_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->

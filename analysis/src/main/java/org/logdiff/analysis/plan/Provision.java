@@ -112,6 +112,8 @@ public enum Provision {
   LOOK_FOR_MORE_REPLICAS(SAVE_COPIES),
   /** A broker that was not compared starts too, and can be elected. */
   START_MAY_ELECT_UNSEEN(MOVE_LEADERSHIP),
+  /** The evidence does not show the leader, and the partition probably has more replicas. */
+  UNSEEN_REPLICA_MAY_LEAD(MOVE_LEADERSHIP),
   PREFERRED_LEADER_IS_UNSEEN(RESTORE_PREFERRED_LEADERS),
   CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
   RESTS_ON_STATEMENT(
@@ -314,8 +316,7 @@ public enum Provision {
                     && StartOrder.elected(each, order).lacksSomething()
                         == (this == ORDER_ALLOWS_WRONG_LEADER));
       }
-      case FOLLOWS_LIKELIEST_CAUSE ->
-          all(action.phase().isUrgent()).and(partition(each -> each.correct().isEmpty()));
+      case FOLLOWS_LIKELIEST_CAUSE -> partition(each -> each.provenSources().isEmpty());
       case ONLY_DEMOTES_SHORT_REPLICAS ->
           target ->
               target.findings().stream().allMatch(KindTable::lacksBeginning)
@@ -389,9 +390,10 @@ public enum Provision {
               each ->
                   each.isCompared()
                       && !each.isMetadataLog()
-                      && each.correct().isEmpty()
+                      && each.provenSources().isEmpty()
                       && !each.placement().isKnown()
                       && !each.unseen().areLikely());
+      case UNSEEN_REPLICA_MAY_LEAD -> partition(each -> each.unseen().areLikely());
       case ADD_UNSEEN_REPLICAS ->
           partition(
               each ->

@@ -9,9 +9,11 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.UnseenReplicas;
 
 /**
- * Row "replica not given" of docs/reference/plan.md. If no compared replica is proven correct, one
- * that was not given may be, and the repair is then a rebuild that needs no decision. So the plan
- * asks for that replica before it asks anybody else, and before it gives up any record.
+ * Rows "replica not given" and "leader not given" of docs/reference/plan.md. A replica that was not
+ * given may be correct, or may confirm what only one compared replica shows. The repair is then a
+ * rebuild that needs no decision. So the plan asks for that replica before it asks anybody else,
+ * and before it gives up any record. A rebuild copies the leader, so it always waits for a leader
+ * that was not compared.
  */
 final class UnseenReplicaSteps {
   private UnseenReplicaSteps() {}
@@ -23,17 +25,24 @@ final class UnseenReplicaSteps {
   static List<Action> addedTo(List<Action> actions, Assessment partition) {
     UnseenReplicas unseen = partition.unseen();
     List<Action> settling = actions.stream().filter(UnseenReplicaSteps::settlesDispute).toList();
-    if (!(unseen.exist() || unseen.areLikely())
-        || unseen.areUnavailable()
-        || settling.isEmpty()
-        || !partition.correct().isEmpty()
+    boolean copiesUnseen =
+        partition.isLeaderUnseen()
+            && settling.stream()
+                .anyMatch(each -> each.type() == ClusterAction.REBUILD_BY_REASSIGNMENT);
+    boolean mayDecide =
+        (unseen.exist() || unseen.areLikely())
+            && !unseen.areUnavailable()
+            && !settling.isEmpty()
+            && partition.provenSources().isEmpty();
+    if (!(copiesUnseen || mayDecide)
         || partition.isMetadataLog()
         || partition.hasUnreadableReplica()) {
       return actions;
     }
     // The plan cannot wait for a replica that may not exist, and start has no option to go on
     // without one.
-    boolean waits = unseen.exist() && partition.facts().command().aboutToStart().isEmpty();
+    boolean waits =
+        copiesUnseen || (unseen.exist() && partition.facts().command().aboutToStart().isEmpty());
     PartitionActions request = new PartitionActions(partition);
     settling.forEach(
         action ->

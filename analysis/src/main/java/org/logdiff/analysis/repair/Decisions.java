@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.repair.AnswerStore.Mark;
 import org.logdiff.analysis.repair.Ruling.Ground;
 
@@ -18,7 +20,15 @@ public final class Decisions {
   private final AnswerStore store;
 
   public Decisions(SavedKeys saved, Map<String, ScopedPartition> scope, AnswerStore store) {
-    this.saved = saved;
+    Set<String> withCopy =
+        scope.values().stream()
+            .filter(each -> each.plan().filter(RepairScope::showsCopy).isPresent())
+            .map(ScopedPartition::name)
+            .collect(Collectors.toSet());
+    this.saved =
+        withCopy.isEmpty()
+            ? saved
+            : saved.map(key -> withCopy.contains(key.partitionName()) ? key.unproven() : key);
     this.scope = scope;
     this.store = store;
   }

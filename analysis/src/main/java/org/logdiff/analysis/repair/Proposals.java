@@ -56,7 +56,7 @@ final class Proposals {
             .map(each -> rowsOf(OutdatedValues.ofLostRange(partition, each), rows))
             .toList();
     this.partition = partition;
-    isWholeDifference = KeyRepair.differsOnlyInKeys(partition);
+    isWholeDifference = partition.keyRepair().isPresent() || KeyRepair.differsOnlyInKeys(partition);
     mayValuesHaveExpired = partition.mayAbortedRecordsHideExpiredValues();
     deleted = rowsOf(partition.deletedKeys(), rows);
     probablyDeleted = rowsOf(partition.findings(FindingKind.LOST_TOMBSTONE), rows);
@@ -101,7 +101,7 @@ final class Proposals {
     if (!isWholeDifference || withoutLikelyCause.get(row) || mayOnlyHaveExpired) {
       return Optional.empty();
     }
-    return partition.correct().isEmpty() && probablyDeleted.get(row)
+    return partition.provenSources().isEmpty() && probablyDeleted.get(row)
         ? Optional.of(-1L)
         : trustedValue(key, row);
   }
@@ -122,7 +122,7 @@ final class Proposals {
   }
 
   static Basis basisOf(Plan plan, Assessment partition) {
-    if (!partition.correct().isEmpty()) {
+    if (!partition.provenSources().isEmpty()) {
       if (!partition.doCorrectReplicasDecideKeys()) {
         return Basis.PER_KEY;
       }
@@ -149,15 +149,19 @@ final class Proposals {
         : Basis.PER_KEY;
   }
 
+  /** One replica's silence outdates no value, so the answer that its key exists can keep it. */
   boolean isOutdated(Disputes.Key key, int row, int replica) {
-    return outdated.has(key, replica, other -> inLostRange.get(other).get(row));
+    return outdated.has(
+        key,
+        replica,
+        other -> inLostRange.get(other).get(row) || key.silence().separates(other, replica));
   }
 
   Optional<Proposal> of(Disputes.Key key, int row) {
     if (!isWholeDifference || basis == Basis.NONE) {
       return Optional.empty();
     }
-    boolean isProvenDeleted = deleted.get(row) && partition.correct().isEmpty();
+    boolean isProvenDeleted = deleted.get(row) && partition.provenSources().isEmpty();
     return (runs.isPresent() ? runs.get().of(offsetsOf(key)) : trustedValue(key, row))
         .map(
             offset ->

@@ -29,6 +29,8 @@ import org.logdiff.analysis.plan.Plan;
  * @param application as in "the Streams application shop", if the topic is a framework's
  * @param streamsReaders the Streams applications that have the topic as an input
  * @param proposals empty unless the basis is PER_KEY, and in the scripts that do not carry them
+ * @param showsCopy whether the plan's evidence shows that a replica was copied from another. A
+ *     backup does not, and so takes the two for independent
  */
 public record RepairScope(
     Set<Integer> sources,
@@ -38,8 +40,10 @@ public record RepairScope(
     Basis basis,
     Optional<String> application,
     List<String> streamsReaders,
-    Optional<ProposalRuns> proposals) {
+    Optional<ProposalRuns> proposals,
+    boolean showsCopy) {
 
+  private static final String COPY = "copy";
   private static final Pattern UNSAFE = Pattern.compile("[^\\w.-]");
   private static final Pattern ESCAPE = Pattern.compile("%(\\d+)%");
 
@@ -58,13 +62,14 @@ public record RepairScope(
     Optional<KeyRepair> repair = partition.keyRepair();
     return new RepairScope(
         ids(partition.sources()),
-        ids(repair.map(KeyRepair::eligible).orElseGet(partition::correct)),
+        ids(repair.map(KeyRepair::eligible).orElseGet(partition::provenSources)),
         ids(repair.map(KeyRepair::faulty).orElseGet(partition::wrong)),
         partition.allowsRebuild(),
         Proposals.basisOf(plan, partition),
         partition.application().map(Application::inWords),
         partition.disputes().downstream().streamsReaders(),
-        Proposals.runsOf(plan, partition));
+        Proposals.runsOf(plan, partition),
+        partition.silence().isDueToCopy());
   }
 
   /**
@@ -95,15 +100,16 @@ public record RepairScope(
   /** Has no blank, and no character that a shell expands. */
   public String word() {
     return String.join(
-        ":",
-        joined(sources),
-        joined(eligible),
-        joined(mustRebuild),
-        Boolean.toString(canRebuild),
-        basis.name(),
-        joined(application.stream().toList()),
-        joined(streamsReaders),
-        joined(proposals.map(ProposalRuns::words).orElse(List.of())));
+            ":",
+            joined(sources),
+            joined(eligible),
+            joined(mustRebuild),
+            Boolean.toString(canRebuild),
+            basis.name(),
+            joined(application.stream().toList()),
+            joined(streamsReaders),
+            joined(proposals.map(ProposalRuns::words).orElse(List.of())))
+        + (showsCopy ? ":" + COPY : "");
   }
 
   /** The inverse of {@link #word}. */
@@ -119,7 +125,8 @@ public record RepairScope(
         split(fields[6]).toList(),
         fields.length > 7 && !fields[7].isEmpty()
             ? Optional.of(ProposalRuns.parse(split(fields[7]).toList()))
-            : Optional.empty());
+            : Optional.empty(),
+        fields.length > 8 && fields[8].equals(COPY));
   }
 
   private static Set<Integer> those(Set<Integer> ids, Predicate<Integer> which) {

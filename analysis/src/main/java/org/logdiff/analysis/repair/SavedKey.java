@@ -54,6 +54,19 @@ public record SavedKey(
       String readable,
       Optional<List<RecordHeader>> headers,
       Optional<Boolean> isOutdated) {
+    private Version current() {
+      return new Version(
+          replica,
+          nodeId,
+          isOpen,
+          offset,
+          timestampMs,
+          value,
+          readable,
+          headers,
+          Optional.of(false));
+    }
+
     public boolean hasSameContent(Version other) {
       return value.equals(other.value) && (value.isEmpty() || headers.equals(other.headers));
     }
@@ -65,6 +78,27 @@ public record SavedKey(
 
   public String partitionName() {
     return topic + "-" + partition;
+  }
+
+  /** The same as if no comparison had proven a decision, or called the latest value outdated. */
+  SavedKey unproven() {
+    long latestOffset = versions.stream().mapToLong(Version::offset).max().orElse(NONE);
+    List<Version> current =
+        versions.stream()
+            .map(each -> each.offset() == latestOffset ? each.current() : each)
+            .toList();
+    return new SavedKey(
+        number,
+        topic,
+        partition,
+        topicId,
+        key,
+        readable,
+        endOffset,
+        current,
+        proposedOffset,
+        false,
+        false);
   }
 
   /** The values that the key can be given, each once, and the newest first. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.repair;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /**
  * The keys of one file of {@code --disputed-keys}. They may not fit on the heap, so each pass reads
@@ -18,6 +19,27 @@ public interface SavedKeys {
   int size();
 
   void forEach(Listener listener) throws IOException;
+
+  /** The same keys, each passed through a function. */
+  default SavedKeys map(UnaryOperator<SavedKey> change) {
+    SavedKeys all = this;
+    return new SavedKeys() {
+      @Override
+      public Path path() {
+        return all.path();
+      }
+
+      @Override
+      public int size() {
+        return all.size();
+      }
+
+      @Override
+      public void forEach(Listener listener) throws IOException {
+        all.forEach(key -> listener.accept(change.apply(key)));
+      }
+    };
+  }
 
   default void forEachOf(String topic, Listener listener) throws IOException {
     forEach(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.RandomAccess;
 import org.logdiff.analysis.replica.key.PagePool;
 
@@ -160,6 +161,20 @@ public final class EventTable extends AbstractList<ProducerEvent>
       group++;
     }
     return group;
+  }
+
+  /** The transactional data batch in which a replica has an offset; empty if there is none. */
+  public Optional<ProducerEvent> dataAt(long offset, int replica) {
+    for (int i = ProducerEvents.firstAbove(this, offset) - 1;
+        i >= 0 && firstOffset(i) >= offset - longestDelta;
+        i--) {
+      ProducerEvent event = get(i);
+      if (event.isOn(replica)) {
+        return Optional.of(event)
+            .filter(any -> event.kind() == ProducerEvent.Kind.DATA && offset <= event.lastOffset());
+      }
+    }
+    return Optional.empty();
   }
 
   public boolean hasAborts() {

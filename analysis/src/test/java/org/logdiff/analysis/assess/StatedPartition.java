@@ -165,7 +165,7 @@ public final class StatedPartition {
     List<Disputes.Last> none = Collections.nCopies(3, Disputes.Last.NONE);
     List<Disputes.Last> committed = new ArrayList<>(none);
     committed.set(nodeId - 1, new Disputes.Last(keys.size(), true));
-    keys.add(new Disputes.Key(new KeyEvidence(Bytes.ofUtf8(key)), committed, none));
+    keys.add(new Disputes.Key(new KeyEvidence(Bytes.ofUtf8(key)), committed, none, Silence.NONE));
     return this;
   }
 

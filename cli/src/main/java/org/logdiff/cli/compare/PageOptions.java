@@ -200,7 +200,7 @@ public final class PageOptions {
     long unknown =
         result.partitions().stream()
             .map(PartitionResult::assessment)
-            .filter(each -> !each.disputes().keys().isEmpty() && each.correct().isEmpty())
+            .filter(each -> !each.disputes().keys().isEmpty() && each.provenSources().isEmpty())
             .count();
     return unknown == 0
         ? ""

@@ -38,7 +38,8 @@ public record RebuildRow(Ruling.Ground ground, Map<Integer, Path> evidence) {
         ground == Ruling.Ground.STATEMENT ? RepairScope.Basis.STATED : RepairScope.Basis.PROVEN,
         Optional.empty(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   Optional<Ruling.Ground> acceptance() {

@@ -114,7 +114,8 @@ final class ScopeFile {
             RepairScope.Basis.PER_KEY,
             plan.application(),
             plan.streamsReaders(),
-            Optional.empty())
+            Optional.empty(),
+            plan.showsCopy())
         .word();
   }
 

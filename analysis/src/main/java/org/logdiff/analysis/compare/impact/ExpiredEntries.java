@@ -61,7 +61,7 @@ public final class ExpiredEntries implements LogRecords.Visitor {
   }
 
   /**
-   * Marks the expired entries, where no replica is proven correct.
+   * Marks the expired entries, where a rebuild may need a question.
    *
    * @param metadataEndMs the time of the metadata log's last record
    */
@@ -80,7 +80,8 @@ public final class ExpiredEntries implements LogRecords.Visitor {
                         || each == InternalTopic.TRANSACTION_STATE);
     if (topic.isEmpty()
         || disputes.keys().isEmpty()
-        || !draft.replicasThatAre(ReplicaState.CORRECT).isEmpty()) {
+        || (!disputes.silence().exists()
+            && !draft.replicasThatAre(ReplicaState.CORRECT).isEmpty())) {
       return;
     }
     PagePool memory = PagePool.unlimited();

@@ -181,7 +181,8 @@ public final class Impacts {
                         key.bytes(),
                         decoder.decode(key.bytes()).map(CoordinatorKey::inWords).orElse(null)),
                     key.committed(),
-                    key.open()));
+                    key.open(),
+                    key.silence()));
     return disputes.withKeys(keys, keys);
   }
 

@@ -1,11 +1,13 @@
 package org.logdiff.analysis.compare.served;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.replica.key.RecordViews;
@@ -234,6 +236,29 @@ final class ConsumerViews implements RecordViews {
 
   static boolean isValue(long state) {
     return KeyState.isValue(state >> REPLICA_BITS);
+  }
+
+  static Disputes.Last last(long state) {
+    return new Disputes.Last(offset(state), isValue(state));
+  }
+
+  /** By replica, a key's last record that is neither aborted nor open there. */
+  static List<Disputes.Last> committed(long[] states, int replicas) {
+    List<Disputes.Last> committed = new ArrayList<>(replicas);
+    for (int r = 0; r < replicas; r++) {
+      committed.add(last(states[r]));
+    }
+    return committed;
+  }
+
+  /** By replica, a later record that is open there. Only the views {@link #ofLogs} have any. */
+  static List<Disputes.Last> open(long[] states, int replicas) {
+    List<Disputes.Last> open = new ArrayList<>(replicas);
+    for (int r = 0; r < replicas; r++) {
+      long withOpen = states.length > replicas ? states[replicas + r] : states[r];
+      open.add(withOpen == states[r] ? Disputes.Last.NONE : last(withOpen));
+    }
+    return open;
   }
 
   /**

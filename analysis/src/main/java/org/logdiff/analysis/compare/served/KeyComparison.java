@@ -1,10 +1,12 @@
 package org.logdiff.analysis.compare.served;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import org.logdiff.analysis.assess.Silence;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.bulk.ListWriter;
@@ -59,6 +61,7 @@ final class KeyComparison {
   private final EvidenceScan scan;
   private final ConsumerViews views;
   private final Predicate<KeyHash> countsLag;
+  private final SilenceRule rule;
 
   /** The number of views whose states a row keeps. */
   private final int keptViews;
@@ -76,10 +79,13 @@ final class KeyComparison {
     /** In all views of the logs, or in the consumers' views of the kind that disagrees. */
     final long[] states;
 
-    private Row(Bytes key, boolean isReadCommitted, long[] states) {
+    final Silence silence;
+
+    private Row(Bytes key, boolean isReadCommitted, long[] states, Silence silence) {
       this.key = new KeyEvidence(key);
       this.isReadCommitted = isReadCommitted;
       this.states = states;
+      this.silence = silence;
     }
   }
 
@@ -87,9 +93,14 @@ final class KeyComparison {
    * @param disagreeing the keys on which consumers disagree
    * @param areAllReadCommitted whether read_committed consumers disagree on each of those
    * @param highestOffset of any state of any row
+   * @param silence about all disputed keys
    */
   record Rows(
-      List<Row> disagreeing, boolean areAllReadCommitted, List<Row> disputed, long highestOffset) {}
+      List<Row> disagreeing,
+      boolean areAllReadCommitted,
+      List<Row> disputed,
+      long highestOffset,
+      Silence silence) {}
 
   /**
    * @param countsLag the keys whose last record a replica that is behind may never get
@@ -99,7 +110,9 @@ final class KeyComparison {
       ParallelWalk walk,
       EvidenceScan scan,
       ConsumerViews views,
-      Predicate<KeyHash> countsLag) {
+      Predicate<KeyHash> countsLag,
+      SilenceRule rule) {
+    this.rule = rule;
     this.request = request;
     this.walk = walk;
     this.scan = scan;
@@ -154,6 +167,7 @@ final class KeyComparison {
     differences.sort();
     ListWriter<Row> listed =
         new ListWriter<>(request.listing().scratch(), KeyComparison::write, KeyComparison::read);
+    Silence silence = Silence.NONE;
     try (KeyBytes bytes = new KeyBytes(request.memory(), differences.size());
         LongTable numbers = new LongTable(request.memory(), 1)) {
       ToIntFunction<KeyHash> finder = scan.newFinder();
@@ -163,7 +177,9 @@ final class KeyComparison {
       readUnknown(numbers, bytes);
       for (int row = 0; row < differences.size(); row++) {
         int number = numbers.getInt(row, 0);
-        listed.add(keyIn(row, number < 0 ? bytes.get(row) : scan.bytesOf(number)));
+        Row key = keyIn(row, number < 0 ? bytes.get(row) : scan.bytesOf(number));
+        listed.add(key);
+        silence = silence.and(key.silence);
       }
     }
     List<Row> all = listed.toList();
@@ -172,7 +188,8 @@ final class KeyComparison {
         LazyList.select(all, disagreeing),
         disagreeing.equals(rowsWith(READ_COMMITTED_DISAGREE)),
         LazyList.select(all, rowsWith(DISPUTED)),
-        highestOffset);
+        highestOffset,
+        silence);
   }
 
   private BitSet rowsWith(int flag) {
@@ -221,7 +238,16 @@ final class KeyComparison {
     for (int view = 0; view < keptViews; view++) {
       states[view] = differences.get(row, STATES + view);
     }
-    return new Row(key, (differences.get(row, FLAGS) & READ_COMMITTED_DISAGREE) != 0, states);
+    long flags = differences.get(row, FLAGS);
+    return new Row(
+        key,
+        (flags & READ_COMMITTED_DISAGREE) != 0,
+        states,
+        (flags & DISPUTED) == 0
+            ? Silence.NONE
+            : rule.of(
+                ConsumerViews.committed(states, views.replicas()),
+                ConsumerViews.open(states, views.replicas())));
   }
 
   private static void write(Row row, Block out) {
@@ -230,6 +256,9 @@ final class KeyComparison {
       out.putLong(state);
     }
     out.putBytes(row.key.bytes()).putLong(row.isReadCommitted ? 1 : 0);
+    out.putLong(row.silence.targets().size());
+    row.silence.targets().forEach(out::putLong);
+    out.putLong(row.silence.isDueToCopy() ? 1 : 0);
   }
 
   private static Row read(Block in) {
@@ -237,7 +266,11 @@ final class KeyComparison {
     for (int view = 0; view < states.length; view++) {
       states[view] = in.getLong();
     }
-    return new Row(in.getBytes(), in.getInt() != 0, states);
+    Bytes key = in.getBytes();
+    boolean isReadCommitted = in.getInt() != 0;
+    Integer[] targets = new Integer[in.getInt()];
+    Arrays.setAll(targets, any -> in.getInt());
+    return new Row(key, isReadCommitted, states, new Silence(List.of(targets), in.getInt() != 0));
   }
 
   private static boolean hasOneIn(LongTable wanted, int holders, long first, long last) {

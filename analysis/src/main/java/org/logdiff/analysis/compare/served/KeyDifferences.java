@@ -1,7 +1,6 @@
 package org.logdiff.analysis.compare.served;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -52,13 +51,14 @@ public final class KeyDifferences {
     try (KeyIndex index = new KeyIndex(PagePool.unlimited(), atRisk.size())) {
       atRisk.forEach(key -> index.add(KeyHash.of(key)));
       Predicate<KeyHash> countsLag = key -> !atRisk.isEmpty() && index.numberOf(key) >= 0;
-      Rows served = new KeyComparison(request, walk, scan, views, countsLag).run();
+      SilenceRule rule = new SilenceRule(evidence);
+      Rows served = new KeyComparison(request, walk, scan, views, countsLag, rule).run();
 
       Set<Integer> stuck = views.stuck();
       Rows inLogs =
           stuck.isEmpty() && served.areAllReadCommitted()
               ? served
-              : new KeyComparison(request, walk, scan, views.ofLogs(), countsLag).run();
+              : new KeyComparison(request, walk, scan, views.ofLogs(), countsLag, rule).run();
       int replicas = views.replicas();
       return new DifferingKeys(
           LazyList.map(served.disagreeing(), KeyDifferences::forConsumers),
@@ -68,7 +68,8 @@ public final class KeyDifferences {
               LazyList.map(inLogs.disputed(), row -> disputed(row, replicas)),
               inLogs.highestOffset(),
               views.decidedEnd(),
-              stuck));
+              stuck,
+              inLogs.silence()));
     }
   }
 
@@ -79,23 +80,17 @@ public final class KeyDifferences {
   private static DifferingKeys.Key forConsumers(Row row) {
     return new DifferingKeys.Key(
         row.key,
-        Arrays.stream(row.states).mapToObj(state -> last(state).valueOffset()).toList(),
+        Arrays.stream(row.states)
+            .mapToObj(state -> ConsumerViews.last(state).valueOffset())
+            .toList(),
         row.isReadCommitted);
   }
 
   private static Disputes.Key disputed(Row row, int replicas) {
-    List<Disputes.Last> committed = new ArrayList<>(replicas);
-    List<Disputes.Last> open = new ArrayList<>(replicas);
-    for (int r = 0; r < replicas; r++) {
-      long own = row.states[r];
-      long withOpen = row.states.length > replicas ? row.states[replicas + r] : own;
-      committed.add(last(own));
-      open.add(withOpen == own ? Disputes.Last.NONE : last(withOpen));
-    }
-    return new Disputes.Key(row.key, committed, open);
-  }
-
-  private static Disputes.Last last(long state) {
-    return new Disputes.Last(ConsumerViews.offset(state), ConsumerViews.isValue(state));
+    return new Disputes.Key(
+        row.key,
+        ConsumerViews.committed(row.states, replicas),
+        ConsumerViews.open(row.states, replicas),
+        row.silence);
   }
 }

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.DifferingValues;
+import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.Provision;
@@ -65,7 +67,9 @@ record KeyRepairWords(Subject subject) {
   /** Whole copies that lack some of the evidence save the same keys, but decide fewer of them. */
   private String orUnknown() {
     long unknown =
-        subject.action().assessments().stream().filter(each -> each.correct().isEmpty()).count();
+        subject.action().assessments().stream()
+            .filter(each -> each.provenSources().isEmpty())
+            .count();
     if (unknown == subject.action().assessments().size()) {
       return "";
     }
@@ -97,6 +101,9 @@ record KeyRepairWords(Subject subject) {
             "Ask "
                 + teams()
                 + (keys() == 1 ? " whether the key should exist" : " which keys should exist"))
+        .sayIf(
+            isAny(each -> !each.correct().isEmpty()),
+            "No file shows why some of the keys differ. A lost segment or a faulty cleaner can leave the same files as a missed deletion, and a rebuild would then spread the fault.")
         .say(
             "Write a table of the undecided keys, with each replica's value and a proposal.",
             keysCommand(false, false))
@@ -109,11 +116,31 @@ record KeyRepairWords(Subject subject) {
         .say(
             "This checks their answer, and shows for each partition which replicas already have all keys as decided. For a list of keys, first set DECISIONS to TOPIC=FILE.",
             keysCommand(false, true))
+        .say(checkOfSources())
         .ifFails(
-            "If the answer contradicts the replicas that the next steps copy, go on with the script of --plan-script. It rebuilds from any replica that is right, and writes keys only if none is.")
+            "If the answer contradicts the replicas that the next steps copy, rebuild nothing by hand, and go on with the script of --plan-script and --decisions. It rebuilds from any replica that is right, and writes keys only if none is.")
         .ifFails(
             "If the command lists keys whose saved values are outdated, the application must send those keys again.")
         .build();
+  }
+
+  /** The next steps expect an answer, and would destroy good values after another one. */
+  private String checkOfSources() {
+    List<Broker> sources =
+        subject.brokers(
+            target ->
+                target
+                    .assessment()
+                    .keyRepair()
+                    .filter(repair -> !repair.writesKeys())
+                    .map(KeyRepair::sources)
+                    .orElse(List.of()));
+    if (sources.isEmpty()) {
+      return "";
+    }
+    return subject.targets().size() == 1
+        ? "Check that it names " + Subject.together(sources) + ", which the next steps copy."
+        : "Check that it names, for each partition, the brokers that the next steps copy.";
   }
 
   /** The script's command for the saved keys of these partitions, and of no other. */

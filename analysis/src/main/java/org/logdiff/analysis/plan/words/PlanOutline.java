@@ -106,7 +106,7 @@ public final class PlanOutline {
 
   private static boolean isLater(Line line) {
     Phase phase = line.step().phase();
-    return phase.compareTo(Phase.MOVE_AFTER_ANSWER) >= 0 && !phase.needsAnotherRun();
+    return phase.compareTo(Phase.REBUILD) >= 0 && !phase.needsAnotherRun();
   }
 
   /** Any other rebuild keeps its whole title, which has a condition of its own. */

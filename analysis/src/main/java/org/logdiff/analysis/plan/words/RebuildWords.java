@@ -72,11 +72,7 @@ record RebuildWords(Subject subject) {
         subject.targets().stream()
             .allMatch(target -> target.assessment().wrong().size() == wrong.size());
     String title =
-        (!subject.action().phase().isUrgent()
-                ? "If the answer proves "
-                    + (hasSameWrong && !wrong.isEmpty() ? Words.and(wrong) : "a replica")
-                    + " wrong, move"
-                : started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
+        (started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
             + " the leadership of "
             + subject.partitionsByName()
             + (isToOne
@@ -85,11 +81,9 @@ record RebuildWords(Subject subject) {
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
                     : " away from the affected replicas" + (isKnown ? "" : ", if it is there"));
     String shortTitle =
-        !subject.action().phase().isUrgent()
-            ? "If the answer proves a replica wrong, keep that replica from leading"
-            : started.isEmpty()
-                ? "Move the leadership of " + subject.partitions()
-                : "Start " + Subject.together(started) + ", and move the leadership";
+        started.isEmpty()
+            ? "Move the leadership of " + subject.partitions()
+            : "Start " + Subject.together(started) + ", and move the leadership";
     List<Target> elected = subject.targets(Provision.ELECTED_BY_START);
     List<Target> waiting = subject.targets(Provision.MOVE_AFTER_REPAIR);
     List<Target> moved =
@@ -204,14 +198,10 @@ record RebuildWords(Subject subject) {
                 target -> target.leaders().order(),
                 TOOLS.electPreferred("other-" + file));
     return advice
-        .say(
-            subject.checks(
-                Precondition.KEYS_DECIDED,
-                ASKED_KEYS_DELETED,
-                REPLICAS_AS_LISTED,
-                NEW_LEADER_IN_ISR,
-                ALL_REPLICAS_IN_ISR),
-            describe())
+        .say(subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR), describe())
+        .sayIf(
+            subject.has(Provision.UNSEEN_REPLICA_MAY_LEAD),
+            "If the leader is a broker that was not compared, leave the leadership there, and compare again with that broker.")
         .ifFails(
             "If the replicas are others, compare new copies, with the tool's output after --config.")
         .sayIf(subject.has(LIST_REPLICAS_BY_HAND), FOR_COMPLETE_LISTS)
@@ -237,7 +227,7 @@ record RebuildWords(Subject subject) {
         .risk(
             !subject.has(FOLLOWS_LIKELIEST_CAUSE)
                 ? null
-                : "Where no replica is known to be correct, this follows the most likely cause. It loses no record, and can be undone.");
+                : "This follows the most likely cause. It loses no record, and can be undone.");
   }
 
   private static boolean isPlaced(Target target) {

@@ -1,8 +1,10 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.report.Words;
 
 /** The words for replicas that were not compared. */
 record UnseenWords(Subject subject) {
@@ -10,6 +12,14 @@ record UnseenWords(Subject subject) {
 
   /** For a partition whose assignment has more replicas. */
   Advice give() {
+    List<String> awaitingLeader =
+        subject.action().assessments().stream()
+            .filter(
+                each ->
+                    each.isLeaderUnseen()
+                        && each.keyRepair().filter(repair -> repair.rebuilt().isEmpty()).isEmpty())
+            .map(Assessment::partition)
+            .toList();
     return new AdviceBuilder(
             "Compare again with "
                 + brokers()
@@ -20,7 +30,9 @@ record UnseenWords(Subject subject) {
             "Compare again with " + brokers(),
             "The repair of " + subject.partitions() + " depends on it.")
         .say(
-            "A replica that was not compared may be correct, and the others can then be rebuilt from it. "
+            (isAny(each -> each.restsOnSilence(each.sources()))
+                    ? "Only one replica's word speaks for changing some keys. If a replica that was not compared confirms the change, nobody has to decide those keys. "
+                    : "A replica that was not compared may be correct, and the others can then be rebuilt from it. ")
                 + placeholder(),
             Command.comparison()
                 .onOtherCopies()
@@ -29,7 +41,15 @@ record UnseenWords(Subject subject) {
         .say(
             "No step here repairs "
                 + subject.one("that partition", "those partitions")
-                + ". If the files are lost for good, repeat this run with --cannot-answer: that plan can lose data.")
+                + "."
+                + (awaitingLeader.size() == subject.targets().size()
+                    ? ""
+                    : " If the files are lost for good, repeat this run with --cannot-answer: that plan can lose data."))
+        .sayIf(
+            !awaitingLeader.isEmpty(),
+            "The leader of "
+                + Words.some(awaitingLeader, 3)
+                + " was not compared. It may be the only correct replica, and a rebuild would copy it, so no plan rebuilds a replica or moves the leadership without it. If you cannot get its files, compare the running cluster with --bootstrap-server. If that broker has failed since, compare new copies, which show the new leader.")
         .build();
   }
 
@@ -41,15 +61,19 @@ record UnseenWords(Subject subject) {
                 + subject.one(" has", " have")
                 + " more replicas than these, compare them all")
         .say(
-            "No given replica is known to be correct. Another replica may be, and the repair is then a rebuild from that replica. This lists the replicas.",
+            "The given replicas do not prove what is correct. Another replica may, and the repair is then a rebuild without a question. This lists the replicas.",
             KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
         .say(
             "Give that output to the comparison with --config. If there is no other replica, go on here.")
         .build();
   }
 
+  private boolean isAny(Predicate<Assessment> test) {
+    return subject.action().assessments().stream().anyMatch(test);
+  }
+
   String placeholder() {
-    boolean isSlim = subject.action().assessments().stream().anyMatch(Assessment::isOfSlimCopy);
+    boolean isSlim = isAny(Assessment::isOfSlimCopy);
     return "For %s give %s of %s."
         .formatted(OTHER_DIRS, isSlim ? "slim copies" : "the log dirs", brokers());
   }

@@ -47,7 +47,7 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
     return row(
         partition,
         Long.toString(partition.disputes().endOffset()),
-        PlanScript.ids(partition.correct()),
+        PlanScript.ids(partition.provenSources()),
         RepairScope.of(plan, partition).word(),
         needsSavedValues(partition) && partition.mayBeWritten() ? "table" : ScriptText.UNKNOWN);
   }
@@ -61,7 +61,7 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
         && !partition.isInternal()
         && !partition.disputes().keys().isEmpty()
         && (needsSavedValues(partition)
-            || (!partition.correct().isEmpty() && KeyRepair.differsOnlyInKeys(partition)));
+            || (!partition.provenSources().isEmpty() && KeyRepair.differsOnlyInKeys(partition)));
   }
 
   List<String> gatedRows() {

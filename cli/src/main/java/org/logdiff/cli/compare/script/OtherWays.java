@@ -45,7 +45,7 @@ final class OtherWays {
     if (target.assessment().isInternal()) {
       return "only the operator of the cluster can rebuild a replica of Kafka's own topics.";
     }
-    if (target.assessment().correct().isEmpty()) {
+    if (target.assessment().provenSources().isEmpty()) {
       return "no replica is known to be correct. Save the keys with --disputed-keys FILE, and have them decided and written with --write-keys FILE of this script.";
     }
     if (isRepairedByTombstones) {

@@ -182,7 +182,7 @@ public final class PlanScript {
     script.table("other_ways", OtherWays.of(plan).stream().map(script::printable).toList());
     plan.assessments().stream()
         .filter(Assessment::hasUnlistedFindings)
-        .filter(partition -> partition.correct().isEmpty())
+        .filter(partition -> partition.provenSources().isEmpty())
         .forEach(partition -> steps.omissions.add(unlisted(partition)));
     script.omissions(steps.omissions);
     script.end(FixedPart.PLAN);
@@ -510,6 +510,7 @@ public final class PlanScript {
                               + ids(target.assessment().wrong())
                               + " "
                               + target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
+                              + comparedReplicas(target.assessment())
                               + shortReplicas(target))
                   : null;
           case RESTORE_PREFERRED_LEADERS ->
@@ -683,6 +684,13 @@ public final class PlanScript {
     return items.isEmpty()
         ? ScriptText.UNKNOWN
         : items.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  /** Empty unless the partition may have other replicas, from which no leadership is taken. */
+  private static String comparedReplicas(Assessment partition) {
+    return partition.unseen().exist() || partition.unseen().areLikely()
+        ? " compared=" + ids(partition.replicas())
+        : "";
   }
 
   private static String shortReplicas(Target target) {

@@ -115,7 +115,9 @@ public record Loss(List<PlacedFinding> findings) {
         words ->
             hasOpenType
                 ? "the loss is proven, but the marker's type is not"
-                : partition.keyRepair().isPresent() ? "the loss is proven" : words);
+                : partition.keyRepair().isPresent() && partition.correct().isEmpty()
+                    ? "the loss is proven"
+                    : words);
   }
 
   /** Whether the files fit another kind too. The other facts hold for {@link #kind}. */

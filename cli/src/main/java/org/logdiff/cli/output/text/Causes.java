@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -388,6 +389,10 @@ public final class Causes {
 
   /** Of the errors and what leaves the verdict open, in a sentence; empty if there are none. */
   public Optional<String> certainty() {
+    if (doubt().isEmpty() && isCorrectBySilence()) {
+      return Optional.of(
+          "no file shows why some keys differ, so a lost file or a faulty cleaner can be the cause instead");
+    }
     return doubt()
         .or(
             () ->
@@ -399,6 +404,15 @@ public final class Causes {
                               case DERIVED -> "certain; it follows from the files by Kafka's rules";
                               case INFERRED -> assumptions();
                             }));
+  }
+
+  /** Whether the plan asks about keys although the diagnosis calls a replica correct. */
+  private boolean isCorrectBySilence() {
+    return findings.stream()
+        .map(PlacedFinding::assessment)
+        .filter(Objects::nonNull)
+        .distinct()
+        .anyMatch(each -> each.restsOnSilence(each.correct()));
   }
 
   /** The {@link #certainty}, unless it would only repeat the doubt that the account states. */

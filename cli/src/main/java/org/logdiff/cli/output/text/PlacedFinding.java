@@ -50,9 +50,11 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
         .toList();
   }
 
-  /** Whether the plan for its partition asks the owners about keys. */
+  /** Whether no replica of its partition is correct, and the plan asks the owners about keys. */
   boolean isAskedAbout() {
-    return assessment != null && assessment.keyRepair().isPresent();
+    return assessment != null
+        && assessment.keyRepair().isPresent()
+        && assessment.correct().isEmpty();
   }
 
   /** As {@link EachMarker#in}, partition by partition. */

@@ -134,7 +134,8 @@ reorder() {
 
 # Rows: TOPIC PARTITION CANDIDATES [WRONG]. Candidates in the ISR come first, and the leader stays if
 # it may. Wrong replicas come last, so that a failover takes another. A row can end in short=BROKERS:
-# their election would delete records, so they go last even if the leader is right.
+# their election would delete records, so they go last even if the leader is right. Before that,
+# compared=BROKERS names the only brokers from which the leadership may be taken.
 lead_from() {
   local topic partition leader replicas isr is_moving candidates wrong more broker first rest last
   : >"$work/earlier"
@@ -149,6 +150,8 @@ lead_from() {
     # A stopped broker cannot take over, and Kafka's tool refuses a list that has one.
     if has "$candidates" "$leader" && ! has "$isr" "${replicas%%,*}"; then continue; fi
     ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
+    [[ ! $more =~ compared=([0-9,]+) ]] || ! has "$replicas" "$leader" || has "${BASH_REMATCH[1]}" "$leader" ||
+      stop "broker $leader leads $topic-$partition, and was not compared. Compare again with that broker."
     first='' rest='' last=''
     for broker in ${replicas//,/ }; do
       if has "$wrong" "$broker"; then
