@@ -32,7 +32,7 @@ public final class Trust {
     return KindMeaning.asksWhoIsCorrect(finding);
   }
 
-  /** Those that others may be rebuilt from. */
+  /** Those that nothing speaks against. The plan may still ask before it copies them. */
   public List<String> right() {
     return assessment.correctNames();
   }

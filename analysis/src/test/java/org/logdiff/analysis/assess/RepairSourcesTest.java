@@ -100,8 +100,8 @@ class RepairSourcesTest {
     List<Disputes.Key> keys = doubted().withValue("b", 2).assess().disputes().keys();
     assertTrue(Disputes.of(keys, 2, Set.of()).areKnown());
     assertFalse(Disputes.of(keys, 1, Set.of()).areKnown());
-    assertFalse(Disputes.of(keys, 1, 1, Set.of()).areKnown());
-    assertTrue(Disputes.of(keys, 1, 2, Set.of()).areKnown());
+    assertFalse(Disputes.of(keys, 1, 1, Set.of(), Silence.NONE).areKnown());
+    assertTrue(Disputes.of(keys, 1, 2, Set.of(), Silence.NONE).areKnown());
     assertTrue(Disputes.of(List.of(), 0, Set.of()).areKnown());
   }
 
