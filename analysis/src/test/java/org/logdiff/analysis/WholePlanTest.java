@@ -82,13 +82,13 @@ class WholePlanTest {
         List.of("(cd", "logdiff"),
         firstCommands(copied).stream().map(each -> each.split(" ")[0]).toList());
     String cluster =
-        " --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"${COMMAND_CONFIG:-/dev/null}\" -p foo-0";
+        " --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"${COMMAND_CONFIG:-/dev/null}\"";
     assertEquals(
         List.of(
             "logdiff collect --whole"
                 + cluster
-                + " --to \"$(mktemp -d \"${BACKUP_DIR:?}\"/fetched.XXXXXX)\"",
-            "logdiff" + cluster),
+                + " -p foo-0 --to \"$(mktemp -d \"${BACKUP_DIR:?}\"/fetched.XXXXXX)\"",
+            "logdiff" + cluster + " -t foo"),
         firstCommands(fetched));
   }
 

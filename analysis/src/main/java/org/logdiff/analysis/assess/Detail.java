@@ -203,6 +203,8 @@ public record Detail(
 
     /** The logs differ where no follower truncates, so no start or election makes them equal. */
     SURVIVES_TRUNCATION,
+    /** The replica would truncate its tail as a follower, but has lost its leader epochs. */
+    HAS_NO_LEADER_EPOCHS,
     /** The replicas have the same records, but the value or the headers of some differ. */
     RECORD_IS_ALTERED,
 

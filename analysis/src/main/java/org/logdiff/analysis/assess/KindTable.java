@@ -59,6 +59,9 @@ public record KindTable(
     if (finding.detail().has(Detail.Fact.ELECTED_WITH_EMPTY_DISK)) {
       return of(finding.kind()).undetermined(Consequence.MAY_BE_LOST_ON_ALL_REPLICAS);
     }
+    if (finding.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS)) {
+      return of(finding.kind()).with(Consequence.DIVERGED_LOG_REJOINS);
+    }
     if (finding.kind() == FindingKind.CONFLICTING_RECORD
         && finding.readings().stream()
             .anyMatch(cause -> cause.kind() == FindingKind.DIVERGED_TAIL)) {

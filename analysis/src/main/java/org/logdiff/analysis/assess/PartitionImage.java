@@ -101,7 +101,7 @@ public record PartitionImage(
 
   /**
    * Whether a replica truncates when it follows the latest leader, or can have to after the next
-   * election.
+   * election. One without leader epochs may have diverged anywhere.
    */
   public boolean mayTruncate() {
     return replicas.stream()
@@ -112,7 +112,7 @@ public record PartitionImage(
                             other ->
                                 other
                                     .leaderEpochs()
-                                    .firstAfter(lastEpochOf(own).orElse(Integer.MAX_VALUE))
+                                    .firstAfter(lastEpochOf(own).orElse(-1))
                                     .filter(next -> next.startOffset() < own.logEndOffset())
                                     .isPresent()))
         || nextElection()

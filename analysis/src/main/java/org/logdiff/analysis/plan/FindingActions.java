@@ -98,7 +98,7 @@ final class FindingActions {
     return hazard == null || (isByKind && isCompared) ? isByKind : isOfBrokenLog(hazard);
   }
 
-  /** Whether the finding's replica has records that it gives up as a follower. */
+  /** Whether the finding's replica has records that it has to give up as a follower. */
   static boolean isTruncatedByStart(Finding finding) {
     return KindMeaning.of(finding) == KindMeaning.CONTRADICTION
         && !finding.detail().has(Fact.SURVIVES_TRUNCATION);
@@ -311,6 +311,10 @@ final class FindingActions {
     } else if (replica != null || type != KEEP_STOPPED) {
       hurry(type, actions.add(type, isOfPartition(type) ? null : replica, one), finding.detail());
     }
+  }
+
+  void rebuildLeaderEpochs(AssessedReplica replica, Finding finding) {
+    add(REBUILD_LEADER_EPOCHS, replica, finding);
   }
 
   void add(PartitionFacts.OpenTransaction transaction, AssessedReplica replica) {

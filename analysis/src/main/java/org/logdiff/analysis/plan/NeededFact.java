@@ -18,7 +18,10 @@ import org.logdiff.analysis.config.ConfigValue;
  * here whether the setting counts.
  */
 public enum NeededFact {
-  /** No possible cause blames the replica that is copied, and some cause fits all the evidence. */
+  /**
+   * No possible cause blames the replica that is copied, and some cause fits all the evidence. For
+   * a {@link StuckTail}, that concerns the offsets below the tail.
+   */
   SOURCE_IS_CORRECT(EVIDENCE, OPERATOR, CHECK),
   /** In place of the fact above: that replica differs from the others only in the disputed keys. */
   SOURCE_DIFFERS_ONLY_IN_KEYS(EVIDENCE, OPERATOR),

@@ -183,6 +183,9 @@ final class PartitionPlanner {
     if (replica.is(ReplicaState.COPY_INCOMPLETE) && !grave.isEmpty()) { // incomplete copy
       actions.add(COPY_AGAIN, replica, grave(Finding::mayBeOfIncompleteCopy));
     }
+    if (!onlyHere.isEmpty() && removesStuckTail(replica, own)) {
+      return;
+    }
     List<Finding> lacks = own.stream().filter(this::needsRebuild).toList();
     if (assessment
         .keyRepair()
@@ -190,6 +193,21 @@ final class PartitionPlanner {
         .orElse(!lacks.isEmpty())) {
       repair(replica, lacks.isEmpty() ? grave(each -> each.replica() == null) : lacks);
     }
+  }
+
+  /** Row "tail that a start keeps". Returns whether the replica needs no other repair. */
+  private boolean removesStuckTail(AssessedReplica replica, List<Finding> own) {
+    StuckTail tail = new StuckTail(assessment, replica);
+    if (assessment.isMetadataLog() || !tail.exists()) {
+      return false;
+    } else if (!tail.sources().isEmpty()) {
+      actions.add(REBUILD_BY_REASSIGNMENT, replica, own);
+      return true;
+    } else if (!tail.lacksOnlyEpochs()) {
+      return false;
+    }
+    ofFindings.rebuildLeaderEpochs(replica, own.get(0));
+    return own.stream().filter(this::needsRebuild).allMatch(StuckTail::isOfEpochFile);
   }
 
   private void repair(AssessedReplica replica, List<Finding> lacks) {
@@ -377,10 +395,14 @@ final class PartitionPlanner {
     }
   }
 
-  /** Its records are exported, or its log is salvaged. */
+  /** Its records are exported, or its log is salvaged or replaced. */
   private boolean isSettledByStart(Finding finding) {
     return finding.replica() != null
         && (FindingActions.isTruncatedByStart(finding)
+            || assessment
+                .replica(finding.replica())
+                .filter(own -> new StuckTail(assessment, own).removes(finding))
+                .isPresent()
             || actions.has(FileAction.SALVAGE, assessment.replica(finding.replica()).orElse(null)));
   }
 

@@ -36,7 +36,10 @@ final class ProofCheck {
     return switch (fact) {
       case SOURCE_IS_CORRECT ->
           partition.isCompared()
-              ? onlyIf(!partition.provenSources().isEmpty(), ofVerdict)
+              ? onlyIf(
+                  !partition.provenSources().isEmpty()
+                      || !new StuckTail(partition, target.replica()).sources().isEmpty(),
+                  ofVerdict)
               : checked(target, Precondition.SOURCE_COMPARED);
       case SOURCE_DIFFERS_ONLY_IN_KEYS ->
           onlyIf(

@@ -70,6 +70,7 @@ public enum Provision {
   SEGMENT_MAY_BE_REPLACED(COPY_AGAIN),
   START_IS_UNSAFE(KEEP_STOPPED, START_BROKER),
   START_TRUNCATES(KEEP_STOPPED, START_BROKER),
+  START_KEEPS_TAIL(KEEP_STOPPED),
   START_MAKES_LOSS_FINAL(KEEP_STOPPED),
   START_MISSES_TOMBSTONES(KEEP_STOPPED),
   START_LETS_WRONG_REPLICA_LEAD(KEEP_STOPPED),
@@ -286,7 +287,12 @@ public enum Provision {
           target ->
               target.assessment().allFindings().stream()
                   .filter(each -> target.replica().name().equals(each.replica()))
+                  .filter(
+                      each ->
+                          action.type() == START_BROKER
+                              || !each.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS))
                   .anyMatch(FindingActions::isTruncatedByStart);
+      case START_KEEPS_TAIL -> finding(each -> each.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS));
       case COMPARE_WHOLE_TOPIC -> partition(each -> each.mayBeCompacted() || each.isPausedByPlan());
       case START_MAKES_LOSS_FINAL ->
           finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);

@@ -90,7 +90,9 @@ public record Target(
 
   /** Those that a rebuild copies from. Empty if the replicas were not compared. */
   public List<AssessedReplica> sources() {
-    return assessment.sources();
+    return assessment.sources().isEmpty()
+        ? new StuckTail(assessment, replica).sources()
+        : assessment.sources();
   }
 
   long largestSourceBytes() {

@@ -15,6 +15,9 @@ import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 public final class LeaderEpochs {
   public static final LeaderEpochs NONE = new LeaderEpochs(List.of());
 
+  /** Equals {@link #NONE}, but the broker fails to load the log. */
+  static final LeaderEpochs DAMAGED = new LeaderEpochs(List.of());
+
   private final List<Entry> entries;
 
   /** For each entry, the highest up to there. These ascend even in a damaged checkpoint. */
@@ -38,6 +41,11 @@ public final class LeaderEpochs {
           Math.max(number.applyAsLong(entries.get(i)), i == 0 ? Long.MIN_VALUE : highest[i - 1]);
     }
     return highest;
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  public boolean isDamaged() {
+    return this == DAMAGED;
   }
 
   public List<Entry> entries() {

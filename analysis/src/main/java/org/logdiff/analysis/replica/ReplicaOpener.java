@@ -409,8 +409,12 @@ public final class ReplicaOpener {
 
   private static LeaderEpochs leaderEpochs(PartitionDirectory directory, SmallFiles files) {
     return files
-        .whole(directory.path().resolve(LeaderEpochCheckpoint.FILE_NAME), directory::leaderEpochs)
-        .map(LeaderEpochs::of)
+        .read(directory.path().resolve(LeaderEpochCheckpoint.FILE_NAME), directory::leaderEpochs)
+        .flatMap(
+            file ->
+                file.damages().isEmpty()
+                    ? file.value().map(LeaderEpochs::of)
+                    : Optional.of(LeaderEpochs.DAMAGED))
         .orElse(LeaderEpochs.NONE);
   }
 

@@ -59,7 +59,7 @@ public final class SmallFiles {
     }
   }
 
-  private <T> Optional<SmallFile<T>> read(Path file, Reading<T> reading) {
+  <T> Optional<SmallFile<T>> read(Path file, Reading<T> reading) {
     try {
       SmallFile<T> content = reading.read();
       noteDamage(file, content.damages());

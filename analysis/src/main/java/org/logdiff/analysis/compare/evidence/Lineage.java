@@ -16,6 +16,7 @@ import org.logdiff.analysis.compare.scan.EpochEntries;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.LastStop;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -226,12 +227,48 @@ public final class Lineage {
         && latestEpoch(r) >= 0
         && latestEpoch(r) < latestEpoch(newest)
         && !sharesLaterEpoch(r, newest)
+        && !hidesParting(newest, r)
         && conflicts(r, newest)
             .noneMatch(
                 conflict ->
                     conflict.offset() == partedAt[r][newest]
                         && conflict.epoch() >= 0
                         && conflict.epoch() == conflict.otherEpoch());
+  }
+
+  /**
+   * A leader that has lost its earlier epochs answers with the start of the first epoch that it
+   * still has ({@code LeaderEpochFileCache.endOffsetFor}), and the follower keeps what is below.
+   */
+  private boolean hidesParting(int leader, int r) {
+    Replica replica = replicas.get(leader);
+    long offset = partedAt[r][leader];
+    return replicas.get(r).inventory().knows(EvidenceKind.LEADER_EPOCHS)
+        && replica.covers(offset)
+        && (startsWithoutEpochs(replica)
+            || replica.leaderEpochs().firstStartOffset().orElse(offset) > offset);
+  }
+
+  /**
+   * Whether a replica keeps its records from an offset on when it follows a leader that lacks them.
+   * Without leader epochs it truncates only to its high watermark ({@code
+   * AbstractFetcherThread.truncateToHighWatermark}, Kafka 4.4.0).
+   */
+  public static boolean keepsTailWithoutEpochs(Replica replica, long offset) {
+    return startsWithoutEpochs(replica) && replica.highWatermark().getAsLong() > offset;
+  }
+
+  /**
+   * Whether leader-epoch-checkpoint is missing, empty or damaged. A copy without the high watermark
+   * has left out the small files, and shows nothing. After a crash, the broker notes the epochs of
+   * the segments that it recovers ({@code LogSegment.recover}).
+   */
+  private static boolean startsWithoutEpochs(Replica replica) {
+    LastStop stop = replica.lastStop();
+    return !replica.inventory().knows(EvidenceKind.LEADER_EPOCHS)
+        && replica.fetched().isEmpty()
+        && replica.highWatermark().isPresent()
+        && (stop.isKnownClean() || stop.recoveryPoint().orElse(0) >= replica.logEndOffset());
   }
 
   /** A follower truncates only to the end of the last epoch that it shares with the leader. */

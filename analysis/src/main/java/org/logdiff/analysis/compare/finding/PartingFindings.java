@@ -149,9 +149,19 @@ public final class PartingFindings {
             && context.replicas().get(parting.other()).fetched().isPresent()
             && !context.cluster().isOnZooKeeper()
             && context.cluster().leadership().events().isEmpty();
+    boolean keepsTail = Lineage.keepsTailWithoutEpochs(holder, parting.offset());
+    String tail = "%s (%s)".formatted(records, offsets);
+    String summary =
+        keepsTail
+            ? "%s has %s, which a later leader lacks; its leader-epoch-checkpoint is missing, empty or damaged, and a follower without leader epochs keeps all records below its high watermark"
+                .formatted(holder.name(), tail)
+            : atStart(parting, tail);
     Finding finding =
-        builder(kind, parting, atStart(parting, "%s (%s)".formatted(records, offsets)))
-            .detail(Detail.NONE.with(Detail.Fact.CONTROLLERS_KNOW, doControllersKnow))
+        builder(kind, parting, summary)
+            .detail(
+                Detail.NONE
+                    .with(Detail.Fact.CONTROLLERS_KNOW, doControllersKnow)
+                    .with(Detail.Fact.HAS_NO_LEADER_EPOCHS, keepsTail))
             .reasoning(steps)
             .effects(
                 List.of(
@@ -182,9 +192,12 @@ public final class PartingFindings {
         kind == FindingKind.CONFLICTING_RECORD ? List.of(lost, harmless) : List.of(harmless, lost));
   }
 
-  /** A replica truncates only as a follower. */
+  /** A replica truncates only as a follower, and only if its broker can load the log. */
   private String atStart(Lineage.Parting parting, String records) {
     Replica holder = context.replicas().get(parting.one());
+    if (holder.leaderEpochs().isDamaged()) {
+      return "%s has %s, which a later leader lacks".formatted(holder.name(), records);
+    }
     TopicPartition partition = TopicPartition.parse(context.partition()).orElseThrow();
     Placement placement =
         context

@@ -295,6 +295,11 @@ record ClusterWords(Subject subject) {
                 + subject.partitions(START_TRUNCATES)
                 + " that the other replicas do not have. If all brokers are stopped, start none of them before the backup: the broker that is elected decides which records are kept.")
         .sayIf(
+            subject.has(Provision.START_KEEPS_TAIL),
+            "Without leader epochs, it would keep records of "
+                + subject.partitions(Provision.START_KEEPS_TAIL)
+                + " that the leader lacks, and join the ISR with them. Consumers would then get different records, depending on the leader.")
+        .sayIf(
             subject.has(START_MISSES_TOMBSTONES),
             "It would not get all tombstones and markers of "
                 + subject.partitions(START_MISSES_TOMBSTONES)

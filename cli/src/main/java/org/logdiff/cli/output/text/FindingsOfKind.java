@@ -115,6 +115,8 @@ final class FindingsOfKind implements Cause {
                   + who
                   + " as a follower would destroy records that may have been committed.";
           case RECORDS_DIFFER -> "The replicas hold different records at the same offsets.";
+          case DIVERGED_LOG_REJOINS ->
+              "As a follower, " + who + " would keep records that the leader lacks.";
           case RECORDS_DEPEND_ON_LEADER ->
               "Consumers get different records, depending on the leader.";
           case ABORTED_RECORDS_ARE_SERVED ->
