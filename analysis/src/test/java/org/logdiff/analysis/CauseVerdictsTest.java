@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /**
@@ -39,7 +38,7 @@ class CauseVerdictsTest {
   }
 
   static String verdict(ComparisonReport report) {
-    Assessment partition = Assessment.of(PartitionFacts.of(report.partitions().get(0)));
+    Assessment partition = DiagnosisAlone.of(report.partitions().get(0));
     List<String> rebuilt =
         partition.keyRepair().stream()
             .flatMap(repair -> repair.faulty().stream())

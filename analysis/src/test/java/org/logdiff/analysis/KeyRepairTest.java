@@ -334,9 +334,13 @@ class KeyRepairTest {
 
   static Stream<Arguments> oddPartitions() {
     return Stream.of(
-        Arguments.of("bar-0", DELETED),
-        Arguments.of("foo-9", deletedOn(3, "k=1", "k=-")),
-        Arguments.of("foo-9", RepairsTest.VALUE_LOST_TO_ABORTED_TOMBSTONE));
+        Arguments.of("bar-0", DELETED), Arguments.of("foo-9", deletedOn(3, "k=1", "k=-")));
+  }
+
+  @Test
+  void noSampleStandsForAKeyThatOnlyOneReplicaLacks() {
+    assertTrue(assess(life(DELETED)).extraValues().isPresent());
+    assertTrue(assess(life(RepairsTest.VALUE_LOST_TO_ABORTED_TOMBSTONE)).extraValues().isEmpty());
   }
 
   private static PartitionResult named(String name, PartitionFacts facts) {

@@ -143,7 +143,7 @@ class LossLawTest {
       assertEquals(
           List.of(true, false, false, true),
           reports.stream()
-              .map(report -> Assessment.of(PartitionFacts.of(report.partitions().get(0))))
+              .map(report -> DiagnosisAlone.of(report.partitions().get(0)))
               .map(Assessment::deletedKeys)
               .map(findings -> findings.stream().allMatch(FurtherKeys::isEachChecked))
               .toList());
@@ -161,7 +161,7 @@ class LossLawTest {
   }
 
   private static Set<Bytes> deletedKeys(PartitionReport report) {
-    return Set.copyOf(FurtherKeys.keys(Assessment.of(PartitionFacts.of(report)).deletedKeys()));
+    return Set.copyOf(FurtherKeys.keys(DiagnosisAlone.of(report).deletedKeys()));
   }
 
   @Test

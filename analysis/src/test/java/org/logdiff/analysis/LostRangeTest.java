@@ -81,13 +81,11 @@ class LostRangeTest {
   }
 
   @Test
-  void aValueIsOutdatedIfNoLostRangeExplainsItsAbsence() {
-    assertEquals(
-        "i? k?",
-        saved(
-            "replicas 2 | brokers 3",
-            VALUES,
-            "kill 2 | i=- k=- | g=1 | clean | back 2 | kill 1 | back 1"));
+  void aValueIsOutdatedIfTwoReplicasLackItAndNoLostRangeExplainsThat() {
+    String missed = "kill 2 | i=- k=- | g=1 | clean | back 2 | kill 1 | back 1";
+
+    assertEquals("i? k?", saved("brokers 4", VALUES, missed));
+    assertEquals("i k", saved("replicas 2 | brokers 3", VALUES, missed));
   }
 
   @Test

@@ -132,19 +132,23 @@ final class SubsetCheck {
                 || !action.preconditions().contains(Precondition.SOURCE_LEADS),
             "COPIES_ANY_LEADER",
             action);
-        forbid(
-            unseen.contains(partition.placement().leader())
-                && before(action).noneMatch(each -> each.type() == ClusterAction.MOVE_LEADERSHIP),
-            "COPIES_UNSEEN",
-            action);
+        forbid(unseen.contains(partition.placement().leader()), "COPIES_UNSEEN", action);
       }
     }
   }
 
   private void checkRequest() {
-    boolean suffice = !partition.correct().isEmpty();
+    boolean suffice = !partition.provenSources().isEmpty();
     for (Action action : actions) {
-      forbid(suffice && REQUESTS.contains(action.type()), "ASKS_WITHOUT_NEED", action);
+      boolean isLeaderUnseen = unseen.contains(partition.placement().leader());
+      forbid(
+          suffice && !isLeaderUnseen && REQUESTS.contains(action.type()),
+          "ASKS_WITHOUT_NEED",
+          action);
+      forbid(
+          isLeaderUnseen && action.type() == ClusterAction.MOVE_LEADERSHIP,
+          "MOVES_FROM_UNSEEN",
+          action);
       // Compaction resumes only after a comparison that finds nothing.
       boolean canLoseData =
           (action.type().effect() == ActionType.Effect.DESTROYS

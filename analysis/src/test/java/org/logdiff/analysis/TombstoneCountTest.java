@@ -22,6 +22,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.plan.Phase;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -104,7 +105,7 @@ class TombstoneCountTest {
   }
 
   @Test
-  void aLostMarkerTakesAnOffsetAndDoesNotMoveTheLeadership() throws IOException {
+  void aLostMarkerTakesAnOffset() throws IOException {
     ComparisonReport report =
         compare(
             lostInElection(3)
@@ -114,7 +115,14 @@ class TombstoneCountTest {
             OperatorStatement.NONE);
 
     assertTrue(proof(report).endsWith("lost markers need 1"), proof(report));
-    assertLeaderStays(report);
+    // The leader is rebuilt for its marker under every answer, so the move does not wait.
+    List<Phase> phases =
+        Comparison.resultOf(new EvidenceView(), report).plan().steps().stream()
+            .map(Plan.Step::phase)
+            .toList();
+    assertTrue(
+        phases.subList(0, phases.indexOf(Phase.ASK_OWNERS)).contains(Phase.MOVE_LEADERSHIP),
+        phases::toString);
   }
 
   @Test

@@ -48,7 +48,7 @@ class WrongDiagnosisLawTest {
   void noRebuildWriteOrStartCostsAValue() {
     holds(
         "replicas",
-        LongStream.of(3, 9, 17, 42, 60, 87, 91, 175, 216),
+        LongStream.of(3, 9, 17, 35, 42, 60, 87, 91, 175, 216),
         Effort.of(16, 300),
         "rebuild-by-reassignment",
         "rebuild-on-disk",

@@ -62,7 +62,9 @@ class QuestionInPlanTest {
     assertTrue(last.startsWith("logdiff " + command) && last.endsWith(" --away BROKERS"), last);
     List<String> answer = List.of(last.replace("BROKERS", "2").split(" "));
     List<JsonNode> answered = actions(run(answer.subList(1, answer.size())));
-    assertFalse(types(answered).contains("decide") || types(answered).contains("decide-keys"));
+    assertFalse(types(answered).contains("decide"));
+    // Only broker 2 lacks the key, so no statement replaces the question about it.
+    assertTrue(types(answered).contains("decide-keys"));
     assertEquals(
         List.of("kafka2"),
         answered.stream()
@@ -93,21 +95,26 @@ class QuestionInPlanTest {
     assertTrue(
         screen.matches("(?s).*Brokers 1 and 3 have 1 extra key. .*whether the key should exist.*"),
         screen);
-    String plan = run("compare", "-k", "--verbose");
-    assertTrue(plan.matches("(?s).*should exist today:\\s+\"[a-z]+\" in topic foo.*"), plan);
     assertFalse(
         screen.contains("--away") || screen.contains("--broker-logs") || screen.contains("correct"),
         screen);
-    assertFalse(run("compare", "--verbose").contains("\" in topic foo"));
+  }
+
+  @Test
+  void theKeysOfASampleAreShownOnlyOnRequest() throws IOException {
+    Samples.named("lost-tombstone-magic1-gzip")
+        .brokers()
+        .forEach(each -> brokers.add(each.toString()));
+    String plan = run("compare", "-k", "--verbose");
+
+    assertTrue(plan.matches("(?s).*should exist today:\\s+\"[^\"]+\" in topic .*"), plan);
+    assertFalse(run("compare", "--verbose").contains("\" in topic "));
   }
 
   @Test
   void thePlanHasTheCommandForThePast() throws IOException {
     copy(VANISHED_ABORT);
-    assertTrue(
-        run("compare", "--plan")
-            .contains(
-                "--verbose shows how to ask about a few keys only, or decide by past outages"));
+    assertTrue(run("compare", "--plan").contains("--verbose shows how to decide by past outages"));
     String screen = run("compare", "--verbose");
     assertTrue(
         screen.contains(
@@ -134,7 +141,7 @@ class QuestionInPlanTest {
     String screen = run("compare", "--away", "2");
     assertTrue(
         screen.matches(
-            "(?s).*Export the values of foo-0 on broker 2.*Rebuild foo-0 on broker 2[^\n]*\n[^\n]*only if your statement is true.*"),
+            "(?s).*Export the values of foo-0 on broker 2.*rebuild foo-0 on broker 2[^\n]*\n[^\n]*only if your statement is true.*"),
         screen);
     assertTrue(screen.contains("How sure: only as sure as your statement"), screen);
 

@@ -186,13 +186,13 @@ class RunningBrokersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "tv0, log index, truncated between two batches",
-    "tv2, log index, truncated between two batches",
-    "tv0, log index timeindex txnindex, as after the loss of a segment",
-    "tv2, log index timeindex txnindex, as after the loss of a segment"
+    "tv0, log index, truncated between two batches, 'If the fault is confirmed, rebuild'",
+    "tv2, log index, truncated between two batches, 'If the fault is confirmed, rebuild'",
+    "tv0, log index timeindex txnindex, as after the loss of a segment, which keys should exist",
+    "tv2, log index timeindex txnindex, as after the loss of a segment, which keys should exist"
   })
   void theComparisonDoubtsAFaultThatAReplacedSegmentExplains(
-      String protocol, String oldSuffixes, String fault) throws IOException {
+      String protocol, String oldSuffixes, String fault, String repair) throws IOException {
     Path stages =
         Samples.named("cleaned-between-captures-" + protocol).directory().resolve("stages");
     Path copy = withoutMetadataLog(stages.resolve("second-pass-after/kafka2"));
@@ -212,7 +212,7 @@ class RunningBrokersTest {
     assertTrue(ofRunning.contains("Check that the fault is on broker 2"), ofRunning);
     // The command check does not find a record that is missing between two segments.
     run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running", "--plan")
-        .assertIs(3, "repeat this command on a new copy", "If the fault is confirmed, rebuild");
+        .assertIs(3, "repeat this command on a new copy", repair);
     String ofCrashed = run("compare", other, copy, "-p", "foo-0", "--brokers-were", "down").text();
     assertTrue(ofCrashed.contains(fault), ofCrashed);
     assertFalse(ofCrashed.contains("unless the log changed"), ofCrashed);

@@ -125,8 +125,25 @@ class UnseenReplicaLawTest {
   }
 
   @Test
+  void aKeyThatOnlyOneGivenReplicaLacksWaitsForTheThirdOrForItsOwner() {
+    Sample sample = Samples.named("lost-tombstone");
+    String text = without(sample, 3, "-p", "foo-0", "--deleted-keys", "-");
+    assertTrue(text.contains("\tprobably-deleted") && !text.contains("\tdeleted"), text);
+
+    text = without(sample, 3, "-p", "foo-0");
+    assertTrue(text.contains("Compare again with broker 3; the repair of foo-0 depends"), text);
+    // All brokers are stopped.
+    assertFalse(text.contains("Pause compaction") || text.contains("ebuild foo-0"), text);
+
+    text = without(sample, 3, "-p", "foo-0", "--cannot-answer");
+    assertTrue(
+        text.matches("(?s).*whether the key should exist.*rebuild foo-0 on broker 2.*"), text);
+  }
+
+  @Test
   void aProvenRepairStaysAndEndsWithAComparisonOfAllReplicas() {
-    String text = without(Samples.named("lost-tombstone"), 3, "-p", "foo-0", "--plan");
+    String text =
+        without(Samples.named("lost-abort-marker-tv2-killed"), 3, "-p", "foo-0", "--plan");
     assertTrue(text.contains("Start brokers 1 and 3, and let broker 1 lead foo-0"), text);
     assertTrue(text.contains("Rebuild foo-0 on broker 2"), text);
     assertTrue(text.contains("OTHER_DIR... --require-all-replicas"), text);

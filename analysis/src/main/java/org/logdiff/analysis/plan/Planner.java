@@ -36,7 +36,10 @@ public final class Planner {
 
   private Planner(List<Action> ofPartitions, List<Assessment> partitions) {
     questions = ApplicationQuestion.in(ofPartitions, partitions);
-    actions = untilStartsAreSimulated(TailCopies.whereNeeded(merged(ofPartitions)));
+    actions =
+        untilStartsAreSimulated(
+            TailCopies.whereNeeded(
+                merged(UnseenReplicaSteps.withoutPauseOfStoppedCluster(ofPartitions))));
     starts = new FirstStarts(actions);
   }
 
@@ -294,15 +297,9 @@ public final class Planner {
           action,
           ClusterAction.ASK_ABOUT_KEYS,
           target -> target.assessment().extraValues().isPresent());
-      addAs(questions, action, ClusterAction.DECIDE, Planner::mayPastDecide);
+      addAs(questions, action, ClusterAction.DECIDE, target -> target.assessment().awaitsAnswer());
     }
     return questions;
-  }
-
-  /** No statement about the past replaces the question about a key that would change on silence. */
-  private static boolean mayPastDecide(Target target) {
-    Assessment partition = target.assessment();
-    return partition.awaitsAnswer() && !partition.restsOnSilence(partition.sources());
   }
 
   /** Brokers are rebuilt, and have their files repaired, one after the other. */
@@ -391,7 +388,10 @@ public final class Planner {
             .noneMatch(note -> !note.isRemark() && target.replica().name().equals(note.replica()))
         && assessment.allFindings().stream()
             .filter(finding -> target.replica().name().equals(finding.replica()))
-            .filter(KindMeaning::asksWhoIsCorrect)
+            .filter(
+                finding ->
+                    KindMeaning.asksWhoIsCorrect(finding)
+                        || KindMeaning.of(finding) == KindMeaning.BROKEN_FILES)
             .allMatch(finding -> deleted.contains(finding.fingerprint()));
   }
 

@@ -58,6 +58,30 @@ final class UnseenReplicaSteps {
         .toList();
   }
 
+  /**
+   * A stopped cluster runs no cleaner, and cannot take the pause. So unless the plan changes or
+   * starts something else, the pause is left to the plan that has all replicas.
+   */
+  static List<Action> withoutPauseOfStoppedCluster(List<Action> actions) {
+    Set<String> waiting = waitingIn(actions);
+    List<Action> others =
+        actions.stream()
+            .filter(
+                action ->
+                    action.type() != ClusterAction.PAUSE_COMPACTION
+                        || !action.assessments().stream()
+                            .allMatch(each -> waiting.contains(each.partition()) && isDown(each)))
+            .toList();
+    return others.stream().allMatch(action -> action.type().effect() == ActionType.Effect.NONE)
+        ? others
+        : actions;
+  }
+
+  private static boolean isDown(Assessment partition) {
+    return partition.placement().isOffline()
+        && partition.replicas().stream().noneMatch(partition::isRunning);
+  }
+
   /** The partitions whose repair waits for another replica. */
   static Set<String> waitingIn(List<Action> actions) {
     return actions.stream()

@@ -72,11 +72,6 @@ public final class LostEnds {
                     .orElse(true)));
   }
 
-  /** Whether the replica lacks a marker whatever the outcome was, and whatever the keys show. */
-  public static boolean isProven(MarkerLoss loss) {
-    return PartitionTransactions.isCertain(loss) && loss.row() != MarkerCase.INDEXES_DIFFER;
-  }
-
   /** The replicas with a loss that {@link #counts}. */
   public static Set<Integer> lackingAny(
       PartitionTransactions transactions, OutcomeDecisions decisions) {

@@ -237,7 +237,7 @@ public final class OutcomeDecisions {
   }
 
   private boolean isTold(TransactionPart part) {
-    return transactions.lossesOf(part).stream().anyMatch(LostEnds::isProven);
+    return transactions.lossesOf(part).stream().anyMatch(PartitionTransactions::isProven);
   }
 
   private void decide(List<OutcomeRule> rules, KeyProgress progress) {

@@ -398,6 +398,11 @@ public final class PartitionTransactions implements Outcomes {
     return ledger.gapsBetween(part.lastOffset(), before, most);
   }
 
+  /** Whether the replica lacks a marker whatever the outcome was, and whatever the keys show. */
+  public static boolean isProven(MarkerLoss loss) {
+    return isCertain(loss) && loss.row() != MarkerCase.INDEXES_DIFFER;
+  }
+
   /** Whether a loss is certain, and not only hidden by damage or still to come. */
   public static boolean isCertain(MarkerLoss loss) {
     return loss.row() != MarkerCase.HIDDEN_BY_DAMAGE && loss.row() != MarkerCase.AT_RISK;

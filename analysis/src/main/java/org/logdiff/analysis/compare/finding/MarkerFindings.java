@@ -209,7 +209,7 @@ public final class MarkerFindings {
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
             detail
-                .with(Fact.MISSING_UNDER_EVERY_CAUSE, LostEnds.isProven(loss))
+                .with(Fact.MISSING_UNDER_EVERY_CAUSE, PartitionTransactions.isProven(loss))
                 .with(Fact.MAY_BE_LOST_WITHOUT_LEADER, mayBeLostWithoutLeader(part))
                 .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
                 .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))

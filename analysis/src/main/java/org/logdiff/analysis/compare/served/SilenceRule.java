@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Disputes.Last;
 import org.logdiff.analysis.assess.Silence;
-import org.logdiff.analysis.compare.diagnosis.LostEnds;
 import org.logdiff.analysis.compare.evidence.CopiedRanges;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -66,7 +65,7 @@ final class SilenceRule {
         .dataAt(record.offset(), holder)
         .flatMap(this::partOf)
         .flatMap(part -> transactions.loss(part, holder))
-        .filter(LostEnds::isProven)
+        .filter(PartitionTransactions::isProven)
         .isPresent();
   }
 

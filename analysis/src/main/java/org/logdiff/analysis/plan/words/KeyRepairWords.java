@@ -41,13 +41,11 @@ record KeyRepairWords(Subject subject) {
             (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
                 + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
         .sayIf(isSlim, howToGetValues())
-        .say(
-            "Save the keys that differ."
-                + (mayReadCopiesBeforePause && !isSlim
-                    ? " If these directories are copies from before the pause, other keys may differ by now. In that case, name the backup's directories instead"
-                        + ofBackup
-                    : ""),
-            saving)
+        .say("Save the keys that differ.", saving)
+        .sayIf(
+            mayReadCopiesBeforePause && !isSlim,
+            "If these directories are copies from before the pause, other keys may differ by now. In that case, name the backup's directories instead"
+                + ofBackup)
         .ifFails(
             isSlim
                 ? "If the check of the saved keys fails, make new and complete copies in an empty WHOLE_COPIES, and repeat the save before any rebuild. If you cannot make them, and all brokers run, carry out the whole plan with the script of --plan-script, which fetches the values from the cluster."

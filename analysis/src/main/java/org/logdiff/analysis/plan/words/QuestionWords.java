@@ -178,7 +178,10 @@ public final class QuestionWords {
               + (asksElections ? " After an unclean election, any replica may be wrong." : ""));
       inquiry.outcomes().stream().filter(any -> inquiry.outcomes().size() > 1).forEach(advice::say);
     }
-    return advice;
+    return advice.sayIf(
+        subject.action().assessments().stream()
+            .anyMatch(each -> each.restsOnSilence(each.sources())),
+        "No file shows why some keys differ, so the next plan can still ask about those keys. Its proposals then follow from your answer.");
   }
 
   private String howToAnswer() {

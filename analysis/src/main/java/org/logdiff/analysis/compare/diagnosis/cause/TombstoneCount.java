@@ -17,7 +17,6 @@ import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.CauseAcrossKeys;
 import org.logdiff.analysis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
-import org.logdiff.analysis.compare.diagnosis.LostEnds;
 import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.compare.diagnosis.PossibleCause;
 import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
@@ -25,6 +24,7 @@ import org.logdiff.analysis.compare.diagnosis.Support;
 import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.MarkerLoss;
 
@@ -174,7 +174,7 @@ final class TombstoneCount implements CauseAcrossKeys {
     Map<Long, Long> countedEpochs = new HashMap<>();
     for (MarkerLoss loss : evidence.transactions().losses()) {
       long epoch = loss.part().producerEpoch();
-      if (LostEnds.isProven(loss)
+      if (PartitionTransactions.isProven(loss)
           && loss.transaction().end().isEmpty()
           && !loss.candidates().isEmpty()
           && epoch > countedEpochs.getOrDefault(loss.part().producerId(), -1L)) {

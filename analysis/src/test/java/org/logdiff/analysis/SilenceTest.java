@@ -1,0 +1,102 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.repair.RepairScope;
+
+/** When a plan asks although the diagnosis calls a replica correct (semantics.md, 5.10). */
+class SilenceTest {
+  private static final String MISSED = "k=1 j=1 | kill 2 | k=- a=1 | clean | back 2";
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "brokers 4 | " + MISSED,
+        // The other replicas were restarted too.
+        "brokers 4 | retention 1000 | k=1 j=1 | away 3 | b=1 | back 3 | kill 2 | k=- a=1 | clean | back 2",
+        // The aborted transaction has a value and a tombstone.
+        "brokers 4 | coordinator elsewhere | k=1 | p1: begin j=1 k=- | kill 2 | p1: abort | a=1 | clean | back 2 | p1: begin b=1 commit",
+        // Broker 3 still has the tombstone that broker 1 has removed.
+        "brokers 4 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 | back 2 from 1"
+      })
+  void aShownReasonOrTwoReplicasNeedNoQuestion(String history) {
+    Assessment partition = assess(history);
+
+    assertEquals(List.of("kafka1", "kafka3"), partition.correctNames());
+    assertEquals(partition.correct(), partition.provenSources());
+    assertTrue(types(partition).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
+    assertFalse(types(partition).contains(ClusterAction.DECIDE_KEYS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "replicas 2 | brokers 4 | leader 2 | k=1 j=1 | kill 2 | k=- a=1 | clean | back 2 | leader 2",
+        "brokers 4 | k=1 j=1 | kill 2 | kill 3 | k=- a=1 | clean | back 2 | back 3 | leader 2",
+        // Only broker 2 lacks the values, which a faulty cleaner can have kept on the others.
+        "brokers 4 | a=1 | roll | i=1 j=1 | roll | f=1 f=2 | roll | kill 2 | loses 2 1 | back 2 | f=3 | clean | leader 2",
+        "brokers 4 | " + MISSED + " | replace 3 from 1 | leader 2"
+      })
+  void oneReplicasSilenceIsAskedAboutAfterTheMoveAndThePause(String history) {
+    Assessment partition = assess(history);
+    List<ActionType> types = types(partition);
+
+    assertFalse(partition.correct().isEmpty());
+    assertEquals(List.of(), partition.deletedKeys());
+    assertEquals(
+        List.of(
+            ClusterAction.MOVE_LEADERSHIP,
+            ClusterAction.PAUSE_COMPACTION,
+            ClusterAction.DECIDE_KEYS,
+            ClusterAction.REBUILD_BY_REASSIGNMENT),
+        types.stream()
+            .filter(
+                List.<ActionType>of(
+                        ClusterAction.MOVE_LEADERSHIP,
+                        ClusterAction.PAUSE_COMPACTION,
+                        ClusterAction.DECIDE_KEYS,
+                        ClusterAction.REBUILD_BY_REASSIGNMENT)
+                    ::contains)
+            .distinct()
+            .toList());
+    // The answer can clear the blamed replica, and the others are then rebuilt from it.
+    assertEquals(partition.replicas(), partition.keyRepair().orElseThrow().eligible());
+  }
+
+  @Test
+  void aScriptLearnsOfACopyThatItsBackupWillNotShow() {
+    assertTrue(scopeOf("brokers 4 | " + MISSED + " | replace 3 from 1").showsCopy());
+    assertFalse(scopeOf("brokers 4 | " + MISSED).showsCopy());
+  }
+
+  private static RepairScope scopeOf(String history) {
+    Assessment partition = assess(history);
+    return RepairScope.parse(
+        RepairScope.of(Planner.resultOf(partition.facts()).plan(), partition).word());
+  }
+
+  private static List<ActionType> types(Assessment partition) {
+    return Planner.resultOf(partition.facts()).plan().actions().stream().map(Action::type).toList();
+  }
+
+  private static Assessment assess(String history) {
+    return new WrittenCase("history: " + history + "\ngiven: metadata log")
+        .compare().partitions().stream()
+            .filter(each -> !each.findings().isEmpty())
+            .map(each -> Assessment.of(PartitionFacts.of(each)))
+            .findFirst()
+            .orElseThrow();
+  }
+}
