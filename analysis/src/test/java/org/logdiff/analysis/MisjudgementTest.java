@@ -1,18 +1,15 @@
 package org.logdiff.analysis;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KeyRepair;
@@ -21,40 +18,17 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.repair.AnswerStore;
 import org.logdiff.analysis.repair.Decision;
 import org.logdiff.analysis.repair.Decisions;
-import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.repair.Gate;
 import org.logdiff.analysis.repair.KeyChange;
 import org.logdiff.analysis.repair.RepairScope;
 import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.analysis.repair.SavedKeys;
 import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.format.Bytes;
-import org.logdiff.format.batch.Record;
 
 /** A rebuild that rests on a false proof loses nothing that cannot be put back. */
 class MisjudgementTest {
   /** The replicas that have applied an aborted tombstone are called correct (known-faults.txt). */
   private static final long SEED = 16503;
-
-  private record Saved(List<SavedKey> keys) implements SavedKeys {
-    @Override
-    public Path path() {
-      return Path.of("saved");
-    }
-
-    @Override
-    public int size() {
-      return keys.size();
-    }
-
-    @Override
-    public void forEach(Listener listener) throws IOException {
-      for (SavedKey key : keys) {
-        listener.accept(key);
-      }
-    }
-  }
 
   @Test
   void theTrueValueIsSavedAndShownBeforeTheRebuildAndCanBePutBack() throws IOException {
@@ -66,8 +40,7 @@ class MisjudgementTest {
     assertFalse(harmed.isEmpty(), "this seed is no longer misjudged");
     assertTrue(KeyRepair.differsOnlyInKeys(partition), "the script would not ask the gate");
 
-    List<SavedKey> keys = new ArrayList<>();
-    life.savedKeys(partition).forEach(key -> keys.add(saved(keys.size(), key)));
+    KeysInMemory keys = KeysInMemory.of(life.savedKeys(partition));
     RepairScope plan = RepairScope.of(Planner.resultOf(partition.facts()).plan(), partition);
     ScopedPartition scope =
         new ScopedPartition(
@@ -81,10 +54,7 @@ class MisjudgementTest {
             Optional.empty(),
             Optional.empty());
     Decisions decisions =
-        new Decisions(
-            new Saved(keys),
-            Map.of(scope.name(), scope),
-            new AnswerStore(keys.size(), new byte[0]));
+        new Decisions(keys, Map.of(scope.name(), scope), new AnswerStore(keys.size(), new byte[0]));
     Gate rebuild =
         new Gate(decisions, Optional.empty(), new Gate.Request(false, true, false, any -> true));
     assertTrue(rebuild.isOpenWith(null));
@@ -117,38 +87,5 @@ class MisjudgementTest {
                     .orElseThrow()
                     .readable()));
     return values;
-  }
-
-  private static SavedKey saved(int number, DisputedKey key) {
-    return new SavedKey(
-        number,
-        key.partition().topic(),
-        0,
-        null,
-        key.key().bytes(),
-        text(key.key().bytes()),
-        key.partition().disputes().endOffset(),
-        key.replicas().stream().map(MisjudgementTest::version).toList(),
-        OptionalLong.of(key.proposal().orElseThrow().valueOffset()),
-        key.proposal().orElseThrow().isProven(),
-        false);
-  }
-
-  private static SavedKey.Version version(DisputedKey.OnReplica replica) {
-    Optional<Bytes> value = replica.committed().flatMap(Record::value);
-    return new SavedKey.Version(
-        replica.broker().name(),
-        replica.broker().nodeId(),
-        false,
-        replica.committed().map(Record::offset).orElse(-1L),
-        -1,
-        value,
-        value.map(MisjudgementTest::text).orElse(""),
-        Optional.of(List.of()),
-        Optional.of(replica.isOutdated()));
-  }
-
-  private static String text(Bytes bytes) {
-    return new String(bytes.toArray(), UTF_8);
   }
 }

@@ -18,6 +18,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.FileFault;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.KafkaPartition;
 import org.logdiff.analysis.model.OneFault;
 import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.plan.Result;
@@ -191,11 +192,11 @@ final class OneFaultCampaign {
   }
 
   /** The files of the metadata log, by their paths within a log dir. */
-  static Map<String, byte[]> metadataOf(OneFault cluster, long untilMs) {
+  static Map<String, byte[]> metadataOf(KafkaPartition cluster, long untilMs) {
     TopicConfig settings =
         TopicConfig.standard().withDeleteRetentionMs(OneFault.DELETE_RETENTION_MS);
     return NotedHistory.of(
-            new History(settings, 3, List.of()),
+            new History(settings, cluster.nodeIds().size(), List.of()),
             cluster.policy(),
             cluster.controllerNotes(),
             untilMs)
@@ -211,17 +212,29 @@ final class OneFaultCampaign {
                 throw new IllegalStateException("broker " + nodeId + " is not sound");
               }
             });
+    try (MemoryDirectory directory =
+        new MemoryDirectory(filesOf(cluster, hasMetadata), cluster.nowMs())) {
+      return compare(directory, cluster.nodeIds(), OperatorStatement.NONE);
+    }
+  }
+
+  /** The log dirs of all brokers, by relative path. */
+  static Map<String, byte[]> filesOf(KafkaPartition cluster, boolean hasMetadata) {
     Map<String, byte[]> files = new HashMap<>(cluster.files());
-    List<String> names = List.of("kafka1", "kafka2", "kafka3");
     if (hasMetadata) {
       metadataOf(cluster, cluster.nowMs())
-          .forEach((path, bytes) -> names.forEach(name -> files.put(name + "/" + path, bytes)));
+          .forEach(
+              (path, bytes) ->
+                  cluster.nodeIds().forEach(id -> files.put("kafka" + id + "/" + path, bytes)));
     }
-    try (MemoryDirectory directory = new MemoryDirectory(files, cluster.nowMs())) {
-      List<Path> logDirs = names.stream().map(directory.path()::resolve).toList();
-      return Comparison.result(
-          ComparedHistory.request(logDirs, "foo", OperatorStatement.NONE, GivenConfig.NONE),
-          Progress.NONE);
-    }
+    return files;
+  }
+
+  static Result<ComparisonReport> compare(
+      MemoryDirectory directory, List<Integer> nodeIds, OperatorStatement statement) {
+    List<Path> logDirs =
+        nodeIds.stream().map(id -> directory.path().resolve("kafka" + id)).toList();
+    return Comparison.result(
+        ComparedHistory.request(logDirs, "foo", statement, GivenConfig.NONE), Progress.NONE);
   }
 }

@@ -99,6 +99,13 @@ final class ControllerLog {
             List.of(oldNodeId)));
   }
 
+  /** A reassignment begins that only adds a replica. */
+  void addReplica(long nowMs, int nodeId) {
+    List<Integer> replicas = new ArrayList<>(partition.replicas());
+    replicas.add(nodeId);
+    note(state(nowMs, partition.leader(), replicas, partition.isr(), List.of(nodeId), List.of()));
+  }
+
   private ControllerNote.PartitionState state(
       long nowMs,
       int leader,

@@ -21,12 +21,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.storage.internals.log.Cleaner;
 import org.apache.kafka.storage.internals.log.FetchDataInfo;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.LogToClean;
 import org.apache.kafka.storage.internals.log.PreCleanStats;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
@@ -43,7 +45,7 @@ final class KafkaReplica implements AutoCloseable {
 
   final int nodeId;
   final Path logDir;
-  private final LogConfig config;
+  private LogConfig config;
   private final Time time;
   private final LogDirFailureChannel failures = new LogDirFailureChannel(1);
   private final BrokerTopicStats stats = new BrokerTopicStats();
@@ -52,12 +54,48 @@ final class KafkaReplica implements AutoCloseable {
   private UnifiedLog log;
 
   private long recoveryPoint;
+  private long logStartOffset;
+
+  /** Kafka checkpoints the log start offset only then ({@code LogManager}). */
+  private boolean startsWithinSegment;
 
   KafkaReplica(int nodeId, Path parent, LogConfig config, Time time) {
     this.nodeId = nodeId;
     this.logDir = parent.resolve("kafka" + nodeId);
     this.config = config;
     this.time = time;
+  }
+
+  /** The same stopped broker, on a copy of its log dir. */
+  KafkaReplica copiedTo(Path parent, Time clock) {
+    KafkaReplica copy = new KafkaReplica(nodeId, parent, config, clock);
+    copy.recoveryPoint = recoveryPoint;
+    copy.logStartOffset = logStartOffset;
+    return copy;
+  }
+
+  void configure(LogConfig changed) {
+    config = changed;
+    log.updateConfig(changed);
+  }
+
+  /**
+   * Removes the partition's directory while the broker is stopped.
+   *
+   * @param keepsCleanerCheckpoint false for a reassignment, after which {@code
+   *     LogManager.asyncDelete} removes the partition's entry
+   */
+  void removeDirectory(boolean keepsCleanerCheckpoint) throws IOException {
+    Utils.delete(directory().toFile());
+    recoveryPoint = 0;
+    logStartOffset = 0;
+    if (!keepsCleanerCheckpoint) {
+      new LogDirWriter(logDir, failures).checkpoint("cleaner-offset-checkpoint", Map.of());
+    }
+  }
+
+  boolean isStuck() {
+    return log.lastStableOffset() < log.logEndOffset();
   }
 
   Path directory() {
@@ -78,7 +116,7 @@ final class KafkaReplica implements AutoCloseable {
         UnifiedLog.create(
             Files.createDirectories(directory()).toFile(),
             config,
-            0,
+            logStartOffset,
             recoveryPoint,
             new IdleScheduler(),
             stats,
@@ -98,6 +136,8 @@ final class KafkaReplica implements AutoCloseable {
   public void close() throws IOException {
     if (log != null) {
       recoveryPoint = log.logEndOffset();
+      logStartOffset = log.logStartOffset();
+      startsWithinSegment = logStartOffset > log.logSegments().get(0).baseOffset();
       log.prepareActiveSegmentForClose();
       log.close();
       log = null;
@@ -115,15 +155,24 @@ final class KafkaReplica implements AutoCloseable {
     files.writeMetaProperties(nodeId);
     files.checkpoint("replication-offset-checkpoint", Map.of(PARTITION, highWatermark));
     files.checkpoint("recovery-point-offset-checkpoint", Map.of(PARTITION, recoveryPoint));
-    files.checkpoint("log-start-offset-checkpoint", Map.of());
+    files.checkpoint(
+        "log-start-offset-checkpoint",
+        startsWithinSegment ? Map.of(PARTITION, logStartOffset) : Map.of());
     if (!Files.exists(logDir.resolve("cleaner-offset-checkpoint"))) {
       files.checkpoint("cleaner-offset-checkpoint", Map.of());
     }
     return files;
   }
 
-  /** Fetches all that a leader has beyond this log's end. */
+  /**
+   * Fetches all that a leader has beyond this log's end, and takes over the leader's log start
+   * offset ({@code ReplicaFetcherThread.processPartitionData}).
+   */
   void follow(KafkaReplica leader, int leaderEpoch) throws IOException {
+    long leaderStart = leader.log.logStartOffset();
+    if (log.logEndOffset() < leaderStart) {
+      log.truncateFullyAndStartAt(leaderStart, Optional.empty());
+    }
     while (log.logEndOffset() < leader.log.logEndOffset()) {
       ByteBuffer fetched = ByteBuffer.allocate(FETCH_BYTES);
       for (RecordBatch batch :
@@ -134,13 +183,25 @@ final class KafkaReplica implements AutoCloseable {
               .batches()) {
         batch.writeTo(fetched);
       }
+      if (fetched.position() == 0) {
+        break; // The leader has lost its last batches, so the follower waits for the next one.
+      }
       log.appendAsFollower(MemoryRecords.readableRecords(fetched.flip()), leaderEpoch);
     }
     log.updateHighWatermark(log.logEndOffset());
+    if (log.maybeIncrementLogStartOffset(
+        leaderStart, LogStartOffsetIncrementReason.LeaderOffsetIncremented)) {
+      log.deleteOldSegments();
+    }
   }
 
   /** A pass, if the broker would make one. */
   void clean() throws IOException, GeneralSecurityException {
+    clean(1 << 14, 1 << 14);
+  }
+
+  /** The same with buffers of other sizes. A key takes 24 bytes of the offset map. */
+  void clean(int offsetMapBytes, int ioBufferBytes) throws IOException, GeneralSecurityException {
     log.removeExpiredProducers(time.milliseconds());
     LogCleanerManager manager =
         new LogCleanerManager(
@@ -151,8 +212,8 @@ final class KafkaReplica implements AutoCloseable {
       Cleaner cleaner =
           new Cleaner(
               0,
-              new SkimpyOffsetMap(1 << 14),
-              1 << 14,
+              new SkimpyOffsetMap(offsetMapBytes),
+              ioBufferBytes,
               1 << 20,
               0.9,
               new Throttler(Double.MAX_VALUE, Long.MAX_VALUE, "throttler", "entries", time),
@@ -163,11 +224,11 @@ final class KafkaReplica implements AutoCloseable {
   }
 
   /**
-   * The offsets of the records that a read_committed consumer gets. Source: {@code
+   * The records that a read_committed consumer gets. Source: {@code
    * CompletedFetch.nextFetchedRecord}, Kafka 4.4.0.
    */
-  List<Long> consume() throws IOException {
-    List<Long> offsets = new ArrayList<>();
+  List<Record> consume() throws IOException {
+    List<Record> records = new ArrayList<>();
     long position = log.logStartOffset();
     for (long from = -1; from < position && position < log.lastStableOffset(); ) {
       from = position;
@@ -187,12 +248,12 @@ final class KafkaReplica implements AutoCloseable {
               aborting.remove(batch.producerId());
             }
           } else if (!(batch.isTransactional() && aborting.contains(batch.producerId()))) {
-            offsets.add(record.offset());
+            records.add(record);
           }
         }
         position = batch.nextOffset();
       }
     }
-    return offsets;
+    return records;
   }
 }

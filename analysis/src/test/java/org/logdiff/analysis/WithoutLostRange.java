@@ -1,0 +1,73 @@
+package org.logdiff.analysis;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.logdiff.analysis.compare.PartitionComparison;
+import org.logdiff.analysis.compare.diagnosis.cause.FewerCauses;
+import org.logdiff.analysis.compare.diagnosis.cause.KnownCauses;
+
+/**
+ * Loads a second copy of logdiff's classes, in which the comparison calls {@link FewerCauses}
+ * instead of {@link KnownCauses}. So the product needs no switch, and other tests are not touched.
+ */
+final class WithoutLostRange extends ClassLoader {
+  private WithoutLostRange() {
+    super(WithoutLostRange.class.getClassLoader());
+  }
+
+  /** As {@link TwoFaultsCampaign#violationsOf}. */
+  static List<String> violationsOf(long first, long count, boolean prints) {
+    try {
+      Method campaign =
+          new WithoutLostRange()
+              .loadClass(TwoFaultsCampaign.class.getName())
+              .getDeclaredMethod("violationsOf", long.class, long.class, boolean.class);
+      campaign.setAccessible(true);
+      return ((List<?>) campaign.invoke(null, first, count, prints))
+          .stream().map(String.class::cast).toList();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (!name.startsWith("org.logdiff.")) {
+      return super.loadClass(name, resolve);
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      return loaded == null ? findClass(name) : loaded;
+    }
+  }
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    try (InputStream file = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+      if (file == null) {
+        throw new ClassNotFoundException(name);
+      }
+      byte[] bytes = file.readAllBytes();
+      if (name.equals(PartitionComparison.class.getName())) {
+        bytes = withFewerCauses(bytes);
+      }
+      return defineClass(name, bytes, 0, bytes.length);
+    } catch (IOException e) {
+      throw new ClassNotFoundException(name, e);
+    }
+  }
+
+  /** The two names have the same length, so the class file stays valid. */
+  private static byte[] withFewerCauses(byte[] classFile) {
+    String text = new String(classFile, ISO_8859_1);
+    String known = KnownCauses.class.getName().replace('.', '/');
+    if (!text.contains(known)) {
+      throw new IllegalStateException("PartitionComparison no longer calls KnownCauses");
+    }
+    return text.replace(known, FewerCauses.class.getName().replace('.', '/')).getBytes(ISO_8859_1);
+  }
+}
