@@ -20,6 +20,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.logdiff.brokers.campaign.Recording.View;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.Control;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -55,6 +56,7 @@ record Repair(Path directory, Recording recording, Questions questions, Tally ta
       } finally {
         host.kill();
       }
+      CleanerPasses.await(site.cluster.bootstrapServers());
       Map<String, Map<Integer, View>> after = Readers.ofEachReplica(site);
       new Recording(recording.release(), recording.writes(), List.of(), after).write(work);
       for (String partition : recording.views().keySet()) {

@@ -1,5 +1,6 @@
 package org.logdiff.brokers.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -268,6 +270,24 @@ public final class Control {
                 topic
                     .partitions()
                     .forEach(each -> all.put(new TopicPartition(name, each.partition()), each)));
+    return all;
+  }
+
+  /** The log dirs in which the running brokers have each partition. */
+  Map<TopicPartition, List<Path>> logDirs() throws Exception {
+    List<Integer> running = admin.describeCluster().nodes().get().stream().map(Node::id).toList();
+    Map<TopicPartition, List<Path>> all = new HashMap<>();
+    for (Map<String, LogDirDescription> broker :
+        admin.describeLogDirs(running).allDescriptions().get().values()) {
+      for (Map.Entry<String, LogDirDescription> logDir : broker.entrySet()) {
+        logDir.getValue().replicaInfos().entrySet().stream()
+            .filter(replica -> !replica.getValue().isFuture())
+            .forEach(
+                replica ->
+                    all.computeIfAbsent(replica.getKey(), any -> new ArrayList<>())
+                        .add(Path.of(logDir.getKey())));
+      }
+    }
     return all;
   }
 

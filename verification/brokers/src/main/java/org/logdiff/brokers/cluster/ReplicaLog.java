@@ -115,7 +115,7 @@ public record ReplicaLog(List<Batch> batches) {
     return new ReplicaLog(List.copyOf(batches));
   }
 
-  private static List<Path> segments(Path partitionDirectory) throws IOException {
+  static List<Path> segments(Path partitionDirectory) throws IOException {
     try (Stream<Path> files = Files.list(partitionDirectory)) {
       return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
     }

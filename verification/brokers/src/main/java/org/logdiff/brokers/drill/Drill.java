@@ -119,14 +119,16 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
     operator.exportMovedSegments();
 
     scene.terminal.note("consumes every topic");
-    Verdict verdict = new Judge(cluster, scene.ledger, scene.warnings).judge();
+    Judge judge = new Judge(cluster, scene.ledger, scene.warnings);
+    Verdict verdict = judge.judge();
     for (Mishap mishap : happening) {
       mishap.verify(scene);
     }
     if (!steps.isEmpty()) {
       verify(steps, scene, operator);
     }
-    return verdict;
+    scene.terminal.note("lets the tombstones expire, and consumes every topic again");
+    return verdict.and(judge.judgeAfterCleanerPasses());
   }
 
   /** Makes the drill's row of {@link DrilledSteps} true, or fails. */

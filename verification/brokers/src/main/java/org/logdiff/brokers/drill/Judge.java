@@ -13,6 +13,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.server.Server;
 
 /** Consumes every topic of the cluster, with each replica as the leader, and checks the ledger. */
@@ -40,6 +41,29 @@ final class Judge {
     Map<TopicPartition, TopicPartitionInfo> partitions = cluster.partitions();
     partitions.remove(CLOCK);
     writeToAll(partitions.keySet());
+    Verdict verdict = readEachReplica(partitions);
+    if (partitions.containsKey(PreparedClusters.TRACES)) {
+      cluster.await(
+          "the tiered topic uploads its closed segments",
+          () -> cluster.isUploaded(PreparedClusters.TRACES));
+    }
+    return verdict;
+  }
+
+  /**
+   * The same once the tombstones have expired. This comes last, because the passes would hide that
+   * a plan has left compaction switched off.
+   */
+  Verdict judgeAfterCleanerPasses() throws Exception {
+    cluster.startAll();
+    CleanerPasses.await(cluster.bootstrapServers());
+    Map<TopicPartition, TopicPartitionInfo> partitions = cluster.partitions();
+    partitions.remove(CLOCK);
+    return readEachReplica(partitions);
+  }
+
+  private Verdict readEachReplica(Map<TopicPartition, TopicPartitionInfo> partitions)
+      throws Exception {
     Verdict verdict = Verdict.NOTHING;
     for (Server leader : cluster.brokers) {
       cluster.lead(
@@ -48,11 +72,6 @@ final class Judge {
               .filter(each -> Cluster.ids(partitions.get(each).replicas()).contains(leader.id))
               .collect(Collectors.toSet()));
       verdict = verdict.and(Verdict.of(ledger, consume(partitions.keySet()), warnings));
-    }
-    if (partitions.containsKey(PreparedClusters.TRACES)) {
-      cluster.await(
-          "the tiered topic uploads its closed segments",
-          () -> cluster.isUploaded(PreparedClusters.TRACES));
     }
     return verdict;
   }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -112,6 +113,7 @@ public final class BrokerLogsTrial {
       script.ends(0, "carried out");
       RepairTrial.expect(true, harm.check("after the write") > 0, "whether keys were written");
     }
+    CleanerPasses.await(stage.bootstrapServers());
     expectFromEachLeader(truth);
   }
 

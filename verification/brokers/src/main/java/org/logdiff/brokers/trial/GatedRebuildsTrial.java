@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.server.KafkaRelease;
@@ -129,6 +130,7 @@ public final class GatedRebuildsTrial {
   }
 
   private void readEachReplica() throws Exception {
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       stage.lead(OFFSETS, broker);
       expect("none", groups.committed("billing"), "the deleted offset on broker " + broker);

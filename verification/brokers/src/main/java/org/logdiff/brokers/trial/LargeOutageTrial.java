@@ -23,6 +23,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -140,6 +141,7 @@ public final class LargeOutageTrial {
       script.ends(0, "carried out");
       expect(lost, (long) harm.check("after the write"), "the tombstones for consumers");
     }
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       expect(0, wrongKeys(broker).size(), "wrong keys of broker " + broker + " after the repair");
     }

@@ -24,6 +24,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -121,6 +122,7 @@ public final class ManyMarkersTrial {
       script.ends(0, "carried out");
       expect(true, harm.check("after the write") > 0, "whether keys were written");
     }
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       expect(0, wrongKeys(broker).size(), "wrong keys of broker " + broker + " after the repair");
     }

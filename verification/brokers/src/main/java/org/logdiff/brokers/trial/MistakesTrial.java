@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
@@ -122,6 +123,8 @@ public final class MistakesTrial {
       }
       default -> changeHosts();
     }
+    CleanerPasses.await(stage.bootstrapServers(), topic::equals);
+    expect(NONE_WRONG, topics.wrongKeys(topic), "the wrong keys once the tombstones have expired");
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -321,6 +322,7 @@ public final class PodTrial {
   }
 
   private void readEveryRecord() throws Exception {
+    CleanerPasses.await(stage.bootstrapServers());
     for (TopicPartition each : BOTH) {
       for (int broker : Cluster.BROKERS) {
         stage.lead(each, broker);

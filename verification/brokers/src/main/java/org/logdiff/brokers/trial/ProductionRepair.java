@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.application.Shop;
 import org.logdiff.brokers.application.Store;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
@@ -70,6 +71,7 @@ final class ProductionRepair {
     expect(settings, settings(), "the settings and the replica lists");
     check("After the plan, the replicas have", WrongData.inReplicas(production), true);
     tools.start(comparison()).ends(0, "");
+    CleanerPasses.await(cluster.bootstrapServers());
     readFromEachReplica();
   }
 

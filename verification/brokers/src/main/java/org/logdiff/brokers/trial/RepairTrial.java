@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.application.CheckedLoad;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.DataFiles;
@@ -113,6 +114,7 @@ public final class RepairTrial {
     pass("a consumer that was right before the repairs has got no wrong record");
     int written = load.finish();
     pass("no write of the application failed, and its consumer got all " + written + " records");
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       expect(List.of(), losses.wrongWithLeader(broker, load), "wrong with leader " + broker);
     }
@@ -196,10 +198,15 @@ public final class RepairTrial {
     Running script = tools.start("bash stopped.sh --execute");
     goOnAfter(script, "Are copies of all these replicas saved?", this::saveCopies);
     goOnAfter(script, "Is broker 2 stopped?", () -> {});
+    String reset =
+        script.until("f=cleaner-offset-checkpoint").lines().reduce("", (a, last) -> last);
     goOnAfter(
         script,
-        "Are they moved?",
-        () -> Files.move(stage.directory(stopped, 2), work.resolve("moved-away")));
+        "Are they moved",
+        () -> {
+          Files.move(stage.directory(stopped, 2), work.resolve("moved-away"));
+          tools.run("BROKER_LOG_DIR=kafka2; " + reset);
+        });
     goOnAfter(script, "run: logdiff start", () -> {});
     script.until("Start broker 2 now");
     stage.start(2);

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -230,6 +231,10 @@ public final class SecondFailureTrial {
     }
     for (Failure each : round) {
       scripts.get(each).ends(0, "");
+    }
+    CleanerPasses.await(
+        stage.bootstrapServers(), round.stream().map(Failure::topic).toList()::contains);
+    for (Failure each : round) {
       judge(each);
     }
   }

@@ -20,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.brokers.application.CheckedLoad;
 import org.logdiff.brokers.application.RevertingOperator;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -130,6 +131,7 @@ public final class SecuredRepairTrial {
     expect(before, state(), "the cluster after both rounds");
     pass("kafka-topics.sh --describe and the settings of topics and brokers are as at the start");
     pass("no write of the application failed, and it read all " + load.finish() + " records");
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       expect(List.of(), losses.wrongWithLeader(broker, load), "wrong with leader " + broker);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.application.CheckedLoad;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
@@ -135,6 +136,7 @@ public final class ShortRepairTrial {
     }
     expect(settings, settings(stage, losses), "the settings and the replica lists");
     load.finish();
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       expect(List.of(), losses.wrongWithLeader(broker, load), "wrong with leader " + broker);
     }

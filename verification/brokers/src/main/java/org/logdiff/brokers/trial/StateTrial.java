@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.brokers.application.CheckedLoad;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
@@ -363,6 +364,7 @@ public final class StateTrial {
     expect(0, after.status(), after.text());
     expect(0, observe("at-the-end").status(), "the status of the last observation");
     int written = load.finish();
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       expect(List.of(), losses.wrongWithLeader(broker, load), "wrong with leader " + broker);
       stage.lead(STUCK, broker);

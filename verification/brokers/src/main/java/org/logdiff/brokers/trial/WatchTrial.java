@@ -33,6 +33,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.brokers.application.CheckedLoad;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
@@ -157,6 +158,7 @@ public final class WatchTrial {
       watch.destroyForcibly();
     }
     load.finish();
+    CleanerPasses.await(stage.bootstrapServers());
     for (int broker : Cluster.BROKERS) {
       stage.lead(ACCOUNTS, broker);
       Map<String, String> served = stage.readCommitted(ACCOUNTS, broker).finalState();

@@ -71,6 +71,10 @@ final class WayBackTopics implements AutoCloseable {
         .collect(Collectors.joining());
   }
 
+  List<String> names() {
+    return truth.keySet().stream().sorted().toList();
+  }
+
   /** The keys that exist today, with their values. */
   Map<String, String> truth(String topic) {
     return truth.computeIfAbsent(topic, any -> new TreeMap<>());

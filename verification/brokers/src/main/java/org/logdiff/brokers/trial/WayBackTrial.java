@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
@@ -73,6 +74,10 @@ public final class WayBackTrial {
         trial.correctConsumers();
         trial.undoRemedyScript();
         trial.chooseValues();
+        CleanerPasses.await(stage.bootstrapServers());
+        for (String topic : topics.names()) {
+          topics.expectRight(topic, "once the tombstones have expired");
+        }
       }
     }
   }
