@@ -20,6 +20,7 @@ import org.logdiff.brokers.trial.LostDisksTrial;
 import org.logdiff.brokers.trial.MaintenanceTrial;
 import org.logdiff.brokers.trial.ManyMarkersTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
+import org.logdiff.brokers.trial.MisleadingReplicasTrial;
 import org.logdiff.brokers.trial.MistakesTrial;
 import org.logdiff.brokers.trial.OpenTransactionsTrial;
 import org.logdiff.brokers.trial.OversizedBatch;
@@ -75,6 +76,11 @@ final class Trials {
               "[slim|fetched-slim]",
               "repairs three partitions by the commands that --plan prints, also for slim copies",
               ShortRepairTrial::main),
+          new Trial(
+              "misleading-replicas",
+              "[SITUATION...]",
+              "follows the printed plan where the obvious repair leaves wrong keys, and reads every key after the timers",
+              MisleadingReplicasTrial::main),
           new Trial(
               "wrong-outcomes",
               "",

@@ -17,6 +17,7 @@ import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.drill.DrilledSteps;
 import org.logdiff.brokers.server.Server;
+import org.logdiff.brokers.stage.Stage;
 
 /**
  * Types the commands of a plan's JSON in their order, in a directory of its own. The trial adds
@@ -34,6 +35,8 @@ final class PrintedPlan {
   private final String evidence;
   private final List<JsonNode> actions = new ArrayList<>();
   private final Map<String, Deed> deeds = new HashMap<>();
+  private Stage stage;
+  private boolean skipsTheRest;
 
   /**
    * @param command of logdiff, with its options
@@ -96,21 +99,53 @@ final class PrintedPlan {
         true,
         planned.containsAll(topics),
         "whether %s has %s for %s".formatted(types(), type, topics));
+    return wherever(type, deed);
+  }
+
+  /** The same for a step that the plan need not have. */
+  PrintedPlan wherever(String type, Deed deed) {
     deeds.put(type, deed);
     return this;
+  }
+
+  /** Starts a broker where a step has that operation. */
+  PrintedPlan startingBrokersOn(Stage brokers) {
+    stage = brokers;
+    return this;
+  }
+
+  /** Runs the first command of the step decide-keys, and returns the table that it has written. */
+  Path writeTable(JsonNode action) throws Exception {
+    Running first = start(commands(action, "commands").get(0));
+    String table =
+        WayBackTrial.after("The table of the undecided keys is ", first.until("The table of"));
+    expect(true, first.status() != 2, "whether the table is written");
+    return directory.resolve(table);
   }
 
   void follow() throws Exception {
     for (JsonNode action : actions) {
       deeds.getOrDefault(typeOf(action), this::type).carryOut(action);
       DrilledSteps.carriedOut(typeOf(action));
+      if (skipsTheRest) {
+        return;
+      }
     }
+  }
+
+  /** For a deed that has finished the repair in another way. */
+  void skipTheRest() {
+    skipsTheRest = true;
   }
 
   /** Runs the commands of a step, and waits where it says so. */
   void type(JsonNode action) throws Exception {
-    for (JsonNode instruction : action.path("instructions")) {
-      if (instruction.path("text").asText().startsWith("Wait until it is back in the ISR")) {
+    for (int index = 0; index < action.path("instructions").size(); index++) {
+      JsonNode instruction = action.path("instructions").get(index);
+      if (stage != null && has(action, index, "start")) {
+        stage.start(action.path("nodeId").asInt());
+      }
+      if (instruction.path("text").asText().matches("(?i).*wait until it is back in the ISR.*")) {
         for (TopicPartition partition : partitionsOf(action)) {
           Waiting.until(
               "the ISR of " + partition,
@@ -133,15 +168,30 @@ final class PrintedPlan {
     }
   }
 
+  private static boolean has(JsonNode action, int instruction, String operation) {
+    return action
+        .path("operations")
+        .valueStream()
+        .anyMatch(
+            each ->
+                each.path("instruction").asInt() == instruction && typeOf(each).equals(operation));
+  }
+
   private void type(String command) throws Exception {
-    if (command.startsWith("kafka-log-dirs.sh")) {
+    if (command.contains("; logdiff start ")) {
+      // The simulation finds the fault that its step is about to repair.
+      expect(true, start(command).status() != 2, "whether the start was simulated");
+    } else if (command.startsWith("kafka-log-dirs.sh")) {
       Waiting.until(
           "it prints nothing",
           Server.WAIT_MS,
           () -> start(command + " || :").ends(0, "").isEmpty());
-    } else {
+    } else if (command.contains("--disputed-keys")) {
       // The keys are saved by a comparison of the replicas that still differ.
-      start(command).ends(command.contains("--disputed-keys") ? 1 : 0, "");
+      int status = start(command).status();
+      expect(true, status == 1 || status == 3, "whether the save has found differences");
+    } else {
+      start(command).ends(0, "");
     }
   }
 

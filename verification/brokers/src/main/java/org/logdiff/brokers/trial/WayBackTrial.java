@@ -194,12 +194,9 @@ public final class WayBackTrial {
 
   /** Fills in the table. It deletes the keys whose rows have some text, and keeps the others. */
   private static void decide(PrintedPlan plan, JsonNode action, String deleted) throws Exception {
-    Running first = plan.start(commands(action, "commands").get(0));
-    String table = after("The table of the undecided keys is ", first.until("The table of"));
-    expect(true, first.status() != 2, "whether the table is written");
     Files.write(
         plan.directory.resolve("decisions.csv"),
-        Files.readAllLines(plan.directory.resolve(table)).stream()
+        Files.readAllLines(plan.writeTable(action)).stream()
             .map(
                 row ->
                     row.replaceFirst(
@@ -316,7 +313,7 @@ public final class WayBackTrial {
     topics.write(topic, MISSING.subList(2, 4), "rewritten");
   }
 
-  private static String after(String words, String said) {
+  static String after(String words, String said) {
     return said.substring(said.indexOf(words) + words.length()).lines().findFirst().orElseThrow();
   }
 
