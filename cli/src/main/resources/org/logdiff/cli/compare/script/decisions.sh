@@ -240,6 +240,12 @@ only_write_keys() {
     say "Then run: $again"
     if "$acts"; then leave_out 'the undecided keys.'; fi
   fi
+  # The plan checks an answer with this dry run, also while a wrong replica must stay stopped.
+  if ! "$acts" && [ -n "${answers[*]:-}" ] && ! (check_all_in_sync "$work/scope") 2>/dev/null; then
+    approve
+    say 'No key can be written until all replicas are in the ISR. Start no broker for that before the plan says so.'
+    return
+  fi
   write_decided 'Have they restored their stores since the repair, or are they stopped until they do?'
   if [[ ${put_back[*]:-} == --put-back=* ]] && [[ ! -s $work/decided || -s $work/decided.skipped || -s $work/decided.expired ]]; then
     stop 'the saved value is not put back, because the key has a newer record, or retention has passed it.'

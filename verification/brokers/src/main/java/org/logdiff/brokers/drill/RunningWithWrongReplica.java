@@ -69,9 +69,9 @@ final class RunningWithWrongReplica implements Mishap {
     scene.byHand.put(
         "check-consumer-groups",
         () -> scene.cluster.await("the deleted group is gone", () -> !hasOffset(scene.cluster)));
-    scene.cluster.configure(PROFILES.topic(), "min.insync.replicas=2");
+    scene.cluster.configure(OFFSETS.topic(), "min.insync.replicas=2");
     scene.byHand.put(
-        "widen-isr", () -> scene.cluster.configure(PROFILES.topic(), "min.insync.replicas=1"));
+        "widen-isr", () -> scene.cluster.configure(OFFSETS.topic(), "min.insync.replicas=1"));
     operator.deletedKeysAreBack();
   }
 }
