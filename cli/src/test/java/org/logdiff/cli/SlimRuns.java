@@ -20,6 +20,7 @@ final class SlimRuns {
   private static final Pattern ABOUT_THE_SAVE =
       Pattern.compile(
           "WHOLE_COPIES|--disputed-keys disputed-values|repeat the save|Check that it has saved"
+              + "|name the backup's directories"
               + "|logdiff export .* --transaction |A whole copy that you keep counts");
 
   private SlimRuns() {}

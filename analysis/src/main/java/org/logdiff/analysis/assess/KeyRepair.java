@@ -54,6 +54,11 @@ public record KeyRepair(
     REBUILD_FROM_OTHER
   }
 
+  /** Whether the repair is right only if the answer confirms the sources. */
+  public boolean onlyRebuilds() {
+    return !writesKeys && !rebuilt.isEmpty();
+  }
+
   /** Empty if the partition differs in more than keys, or if no replica can be the source. */
   static Optional<KeyRepair> of(Assessment partition) {
     if (!differsOnlyIn(partition, partition.silence().exists())

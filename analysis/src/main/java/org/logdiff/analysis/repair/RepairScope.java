@@ -31,6 +31,8 @@ import org.logdiff.analysis.plan.Plan;
  * @param proposals empty unless the basis is PER_KEY, and in the scripts that do not carry them
  * @param showsCopy whether the plan's evidence shows that a replica was copied from another. A
  *     backup does not, and so takes the two for independent
+ * @param onlyRebuilds whether the printed steps after the question rebuild from the sources, and
+ *     write no key
  */
 public record RepairScope(
     Set<Integer> sources,
@@ -41,9 +43,11 @@ public record RepairScope(
     Optional<String> application,
     List<String> streamsReaders,
     Optional<ProposalRuns> proposals,
-    boolean showsCopy) {
+    boolean showsCopy,
+    boolean onlyRebuilds) {
 
   private static final String COPY = "copy";
+  private static final String REBUILD = "rebuild";
   private static final Pattern UNSAFE = Pattern.compile("[^\\w.-]");
   private static final Pattern ESCAPE = Pattern.compile("%(\\d+)%");
 
@@ -69,7 +73,8 @@ public record RepairScope(
         partition.application().map(Application::inWords),
         partition.disputes().downstream().streamsReaders(),
         Proposals.runsOf(plan, partition),
-        partition.silence().isDueToCopy());
+        partition.silence().isDueToCopy(),
+        repair.filter(KeyRepair::onlyRebuilds).isPresent());
   }
 
   /**
@@ -100,21 +105,25 @@ public record RepairScope(
   /** Has no blank, and no character that a shell expands. */
   public String word() {
     return String.join(
-            ":",
-            joined(sources),
-            joined(eligible),
-            joined(mustRebuild),
-            Boolean.toString(canRebuild),
-            basis.name(),
-            joined(application.stream().toList()),
-            joined(streamsReaders),
-            joined(proposals.map(ProposalRuns::words).orElse(List.of())))
-        + (showsCopy ? ":" + COPY : "");
+        ":",
+        joined(sources),
+        joined(eligible),
+        joined(mustRebuild),
+        Boolean.toString(canRebuild),
+        basis.name(),
+        joined(application.stream().toList()),
+        joined(streamsReaders),
+        joined(proposals.map(ProposalRuns::words).orElse(List.of())),
+        joined(
+            Stream.of(showsCopy ? COPY : "", onlyRebuilds ? REBUILD : "")
+                .filter(each -> !each.isEmpty())
+                .toList()));
   }
 
   /** The inverse of {@link #word}. */
   public static RepairScope parse(String word) {
     String[] fields = word.split(":", -1);
+    List<String> flags = fields.length > 8 ? split(fields[8]).toList() : List.of();
     return new RepairScope(
         numbers(fields[0]),
         numbers(fields[1]),
@@ -126,7 +135,8 @@ public record RepairScope(
         fields.length > 7 && !fields[7].isEmpty()
             ? Optional.of(ProposalRuns.parse(split(fields[7]).toList()))
             : Optional.empty(),
-        fields.length > 8 && fields[8].equals(COPY));
+        flags.contains(COPY),
+        flags.contains(REBUILD));
   }
 
   private static Set<Integer> those(Set<Integer> ids, Predicate<Integer> which) {

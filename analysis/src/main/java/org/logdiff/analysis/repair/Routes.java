@@ -91,6 +91,15 @@ public final class Routes {
         && Collections.disjoint(partition.correct(), tallies.get(partition.name()).differing);
   }
 
+  /** Whether the printed steps would rebuild from a replica that the answers show to be wrong. */
+  public boolean refutePrintedRebuild(ScopedPartition partition) {
+    Set<Integer> differing = tallies.get(partition.name()).differing;
+    return partition
+        .plan()
+        .filter(plan -> plan.onlyRebuilds() && !Collections.disjoint(plan.sources(), differing))
+        .isPresent();
+  }
+
   public boolean isDecided(ScopedPartition partition) {
     return !tallies.get(partition.name()).needsAnswer;
   }

@@ -202,6 +202,12 @@ final class GateResult {
     }
     Files.write(work.resolve("routes"), routes);
     Files.write(work.resolve("undecided"), undecided);
+    Files.write(
+        work.resolve("refuted"),
+        decisions.scope().values().stream()
+            .filter(gate.routes()::refutePrintedRebuild)
+            .map(ScopeFile::row)
+            .toList());
     Files.writeString(work.resolve("unapproved"), isOpen ? "" : gate.code());
     Files.writeString(
         work.resolve("readers"), new Printable(true).text(String.join(", ", readers)));

@@ -39,6 +39,7 @@ public record RebuildRow(Ruling.Ground ground, Map<Integer, Path> evidence) {
         Optional.empty(),
         List.of(),
         Optional.empty(),
+        false,
         false);
   }
 

@@ -115,7 +115,8 @@ final class ScopeFile {
             plan.application(),
             plan.streamsReaders(),
             Optional.empty(),
-            plan.showsCopy())
+            plan.showsCopy(),
+            plan.onlyRebuilds())
         .word();
   }
 

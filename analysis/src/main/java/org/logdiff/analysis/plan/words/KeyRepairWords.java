@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.plan.AskedEntries;
@@ -114,31 +113,14 @@ record KeyRepairWords(Subject subject) {
         .say(
             "This checks their answer, and shows for each partition which replicas already have all keys as decided. For a list of keys, first set DECISIONS to TOPIC=FILE.",
             keysCommand(false, true))
-        .say(checkOfSources())
+        .sayIf(
+            isAny(each -> each.keyRepair().filter(KeyRepair::onlyRebuilds).isPresent()),
+            "If that check says DO NOT REBUILD, the next steps would destroy good values. Run the command that it prints instead of them.")
         .ifFails(
-            "If the answer contradicts the replicas that the next steps copy, rebuild nothing by hand, and go on with the script of --plan-script and --decisions. It rebuilds from any replica that is right, and writes keys only if none is.")
+            "If the answer contradicts the replicas that the next steps copy, go on with the script of --plan-script. It rebuilds from any replica that is right, and writes keys only if none is.")
         .ifFails(
             "If the command lists keys whose saved values are outdated, the application must send those keys again.")
         .build();
-  }
-
-  /** The next steps expect an answer, and would destroy good values after another one. */
-  private String checkOfSources() {
-    List<Broker> sources =
-        subject.brokers(
-            target ->
-                target
-                    .assessment()
-                    .keyRepair()
-                    .filter(repair -> !repair.writesKeys())
-                    .map(KeyRepair::sources)
-                    .orElse(List.of()));
-    if (sources.isEmpty()) {
-      return "";
-    }
-    return subject.targets().size() == 1
-        ? "Check that it names " + Subject.together(sources) + ", which the next steps copy."
-        : "Check that it names, for each partition, the brokers that the next steps copy.";
   }
 
   /** The script's command for the saved keys of these partitions, and of no other. */

@@ -201,7 +201,7 @@ record RebuildWords(Subject subject) {
         .say(subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR), describe())
         .sayIf(
             subject.has(Provision.UNSEEN_REPLICA_MAY_LEAD),
-            "If the leader is a broker that was not compared, leave the leadership there, and compare again with that broker.")
+            "If the leader is a broker that was not compared, stop here, and compare again with that broker. If you cannot, compare again with the tool's output after --config, which gives a plan that leaves that leader in place.")
         .ifFails(
             "If the replicas are others, compare new copies, with the tool's output after --config.")
         .sayIf(subject.has(LIST_REPLICAS_BY_HAND), FOR_COMPLETE_LISTS)

@@ -176,6 +176,7 @@ public final class PlanScript {
             .filter(steps.partitions::contains)
             .map(PlanScript::partition)
             .toList());
+    script.table("compared_partitions", comparedInResumedTopics(plan));
     script.line("STARTED_BROKERS=" + list(postponable.startedBrokers()));
     script.line("BATCH_PARTITIONS=${BATCH_PARTITIONS:-" + RebuildBatches.PARTITIONS + "}");
     script.table("rights", steps.rights.rows());
@@ -187,6 +188,20 @@ public final class PlanScript {
     script.omissions(steps.omissions);
     script.end(FixedPart.PLAN);
     return steps.keys;
+  }
+
+  /** The script compares the other partitions of a topic before it resumes compaction. */
+  private static List<String> comparedInResumedTopics(Plan plan) {
+    Set<String> topics =
+        plan.actions().stream()
+            .filter(action -> action.type() == ClusterAction.RESUME_COMPACTION)
+            .flatMap(action -> action.assessments().stream())
+            .map(Assessment::topic)
+            .collect(Collectors.toSet());
+    return plan.assessments().stream()
+        .filter(each -> topics.contains(each.topic()) && ScriptText.isOfTopic(each))
+        .map(PlanScript::partition)
+        .toList();
   }
 
   /** Writes the function with the steps, and collects what they need. */

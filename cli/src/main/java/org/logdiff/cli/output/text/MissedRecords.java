@@ -566,6 +566,21 @@ final class MissedRecords implements Cause {
 
   String whoIsCorrect() {
     List<Assessment> assessments = assessments();
+    List<String> unproven =
+        assessments.stream()
+            .filter(each -> each.restsOnSilence(each.correct()))
+            .map(Assessment::partition)
+            .toList();
+    return whoIsCorrect(assessments)
+        + (unproven.isEmpty()
+            ? ""
+            : " No file proves that"
+                + (unproven.size() == assessments.size()
+                    ? "."
+                    : " in " + Phrases.partitions(unproven) + "."));
+  }
+
+  private String whoIsCorrect(List<Assessment> assessments) {
     if (assessments.isEmpty()) {
       return "";
     }

@@ -5,6 +5,7 @@
 #   routes     TOPIC PARTITION SOURCES REBUILT_BROKERS proven|decided
 #   decided    the writer's rows
 #   undecided  TOPIC PARTITION, for each partition that has a key without a decision
+#   refuted    TOPIC PARTITION, for each partition whose printed rebuild would copy a wrong replica
 #   unapproved the code of the change, if it needs an approval
 
 # key_step TASK OPTION...: the answers belong to the content of the saved file, whatever its name.
@@ -241,7 +242,11 @@ only_write_keys() {
     if "$acts"; then leave_out 'the undecided keys.'; fi
   fi
   # The plan checks an answer with this dry run, also while a wrong replica must stay stopped.
-  if ! "$acts" && [ -n "${answers[*]:-}" ] && ! (check_all_in_sync "$work/scope") 2>/dev/null; then
+  if ! "$acts" && [[ -n ${answers[*]:-} && -s $work/refuted && ! -s $work/undecided ]]; then
+    say "DO NOT REBUILD $(names "$work/refuted") BY HAND: the answer shows that a replica which the plan copies is wrong."
+    say "This script rebuilds from a replica that is right, or else writes the keys. Run it instead of the remaining steps: $(own_command "${answers[@]/#--answer=/--decisions=}")"
+    exit 1
+  elif ! "$acts" && [ -n "${answers[*]:-}" ] && ! (check_all_in_sync "$work/scope") 2>/dev/null; then
     approve
     say 'No key can be written until all replicas are in the ISR. Start no broker for that before the plan says so.'
     return

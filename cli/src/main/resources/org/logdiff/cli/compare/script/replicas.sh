@@ -151,7 +151,7 @@ lead_from() {
     if has "$candidates" "$leader" && ! has "$isr" "${replicas%%,*}"; then continue; fi
     ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
     [[ ! $more =~ compared=([0-9,]+) ]] || ! has "$replicas" "$leader" || has "${BASH_REMATCH[1]}" "$leader" ||
-      stop "broker $leader leads $topic-$partition, and was not compared. Compare again with that broker."
+      stop "broker $leader leads $topic-$partition, and was not compared. Compare again with that broker. If you cannot, add --cannot-answer, and the output of kafka-topics.sh --describe after --config."
     first='' rest='' last=''
     for broker in ${replicas//,/ }; do
       if has "$wrong" "$broker"; then

@@ -418,6 +418,26 @@ class DisputedValuesScriptTest {
     run.ends(0, "3 deletions written", "serves what was decided for 3 keys");
   }
 
+  @Test
+  void theCheckOfAnAnswerForbidsARebuildFromAReplicaThatItRefutes() throws Exception {
+    execute("").ends(1, "3 keys are undecided");
+    Path table = files(".*\\.csv").get(0);
+    String blank = Files.readString(table);
+    String[] check = {
+      "--write-keys", savedFile().toString(), "--decisions", table.toString(), SERVER
+    };
+
+    // Only a write needs all replicas, and the wrong one may have to stay stopped.
+    foo.isr.remove(2);
+    Files.writeString(table, blank.replace(",,delete", ",delete,delete"));
+    tools.run("script", "", check).ends(0, "No key can be written until").never("DO NOT REBUILD");
+
+    Files.writeString(
+        table,
+        blank.replaceFirst(",,(.*second)", ",keep 2,$1").replace(",,delete", ",delete,delete"));
+    tools.run("script", "", check).ends(1, "DO NOT REBUILD foo-0", "--execute --decisions=");
+  }
+
   /** In topic bar each replica has a value that another lacks, so no sample decides it. */
   @Test
   void afterNoneTheOtherPartitionsWaitForTheirTable() throws Exception {

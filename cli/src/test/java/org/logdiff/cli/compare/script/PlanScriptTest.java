@@ -453,6 +453,14 @@ class PlanScriptTest {
     assertFalse(foo.settings.containsKey(MIN_LAG));
   }
 
+  @Test
+  void thePauseStaysWhileAPartitionThatThePlanLeftOutHasAnError() throws Exception {
+    cluster.edit("kafka-topics", "(.*Partition: )0(.*\n)", "$0$11$2");
+    cluster.refusals.put("logdiff compare .*foo-1", Answer.failed("lost-tombstone"));
+    execute().ends(1, "lost-tombstone", "The pause may also protect foo-1");
+    assertTrue(foo.settings.containsKey(MIN_LAG));
+  }
+
   /** Nothing shows that the leader of bar has all batches of broker 2. */
   @Test
   void theLogTailsAreSavedBeforeAStart() throws Exception {

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
@@ -30,8 +28,7 @@ import org.logdiff.brokers.stage.Truth;
  * <pre>MisleadingReplicasTrial EMPTY_DIRECTORY [SITUATION...]</pre>
  */
 public final class MisleadingReplicasTrial {
-  private static final Pattern RIGHT = Pattern.compile(", ([^.]*) had every key as it is decided");
-  private static final Pattern COPIED = Pattern.compile("Check that it names ([^.]*), which");
+  private static final String INSTEAD = "Run it instead of the remaining steps: ";
 
   private enum Situation {
     LOST_SEGMENT,
@@ -147,30 +144,22 @@ public final class MisleadingReplicasTrial {
       rows.set(row, String.join(",", cells));
     }
     Files.write(plan.directory.resolve("decisions.csv"), rows);
-    List<String> right = brokers(RIGHT, plan.start(commands.get(1)).ends(0, "had every key"));
-    List<String> copied = brokers(COPIED, action.toString());
-    if (copied.isEmpty() ? !right.isEmpty() : !right.containsAll(copied)) {
-      goOnWithScript(plan);
+    Running check = plan.start(commands.get(1));
+    String said = check.until(INSTEAD);
+    expect(said == null ? 0 : 1, check.status(), "the status of the answer's check");
+    if (said != null) {
+      goOnWith(said.substring(said.indexOf(INSTEAD) + INSTEAD.length()).strip(), plan);
     }
   }
 
   /** As the plan says for an answer that does not fit its next steps. */
-  private static void goOnWithScript(PrintedPlan plan) throws Exception {
-    Running script = plan.start("bash plan.sh --execute --decisions decisions.csv");
+  private static void goOnWith(String command, PrintedPlan plan) throws Exception {
+    Running script = plan.start(command);
     while (script.until("Type yes", Running.OFFER) != null) {
       script.type("yes");
     }
     script.ends(0, "The plan is carried out");
     plan.skipTheRest();
-  }
-
-  private static List<String> brokers(Pattern sentence, String text) {
-    return sentence
-        .matcher(text)
-        .results()
-        .flatMap(found -> Pattern.compile("\\d+").matcher(found.group(1)).results())
-        .map(MatchResult::group)
-        .toList();
   }
 
   private static void approve(PrintedPlan plan, JsonNode action) throws Exception {
