@@ -17,8 +17,8 @@ class OnePartitionPlanTest {
     assertInOrder(
         compare("lost-tombstone", "-p", "foo-0", "--plan"),
         "BACKUP_DIR: an existing directory",
-        "copies from before the pause",
         "--disputed-keys",
+        "copies from before the pause",
         " -t foo\n",
         "--delete-config min.compaction.lag.ms",
         "without --execute first",
