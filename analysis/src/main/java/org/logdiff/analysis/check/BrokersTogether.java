@@ -30,7 +30,7 @@ import org.logdiff.format.disk.EvidenceView;
 /**
  * The invariants that the check of one replica cannot see, for the given brokers of one cluster.
  */
-final class BrokersTogether {
+public final class BrokersTogether {
   private final EvidenceView view;
   private final CheckRequest request;
   private final BrokerNames names;
@@ -43,7 +43,7 @@ final class BrokersTogether {
   /**
    * @param ownMetadata each broker's own copy
    */
-  BrokersTogether(
+  public BrokersTogether(
       EvidenceView view,
       CheckRequest request,
       BrokerNames names,
@@ -62,28 +62,28 @@ final class BrokersTogether {
     copies = new BrokerCopies(view, logDirs(), () -> latest);
   }
 
-  boolean has(CheckTargets.Broker broker) {
+  public boolean has(CheckTargets.Broker broker) {
     return brokers.contains(broker);
   }
 
-  CheckTargets.Broker first() {
+  public CheckTargets.Broker first() {
     return brokers.get(0);
   }
 
-  ClusterMetadataLog metadataOf(CheckTargets.Broker broker) {
+  public ClusterMetadataLog metadataOf(CheckTargets.Broker broker) {
     return ownMetadata.get(brokers.indexOf(broker));
   }
 
-  BrokerCopies copies() {
+  public BrokerCopies copies() {
     return copies;
   }
 
-  void add(List<ReplicaJob> jobs) {
+  public void add(List<ReplicaJob> jobs) {
     replicas.addAll(jobs);
   }
 
   /** Gives each finding to the first replica of its partition of {@code __consumer_offsets}. */
-  void addMisplacedGroups() {
+  public void addMisplacedGroups() {
     List<ReplicaJob> ofGroups =
         replicas.stream()
             .filter(job -> job.source().partition().topic().equals(GroupPlacement.TOPIC))
@@ -108,7 +108,7 @@ final class BrokersTogether {
   }
 
   /** A partition for which the check has found a fault needs no second witness. */
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     Set<TopicPartition> sound = new TreeSet<>();
     replicas.forEach(job -> sound.add(job.source().partition()));
     replicas.stream()

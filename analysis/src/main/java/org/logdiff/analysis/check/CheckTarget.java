@@ -17,7 +17,7 @@ import org.logdiff.format.layout.LogFileName;
  *
  * @param file of the partition directory, if only that was asked for
  */
-record CheckTarget(ReplicaSource source, Optional<Path> file) {
+public record CheckTarget(ReplicaSource source, Optional<Path> file) {
 
   boolean isWhole() {
     return file.isEmpty();

@@ -34,7 +34,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.privacy.Shown;
 
 /** Finds out what the paths of a request are, and which replicas to check. */
-final class CheckTargets {
+public final class CheckTargets {
   private final EvidenceView view;
   private final CheckRequest request;
   private final BrokerNames brokerNames;
@@ -49,7 +49,7 @@ final class CheckTargets {
    * @param paths log dirs that may hold internal topics
    * @param fileNames if files of log dirs were given: only these
    */
-  record Broker(
+  public record Broker(
       String name,
       Optional<Integer> nodeId,
       List<LogDirectory> whole,
@@ -57,7 +57,7 @@ final class CheckTargets {
       List<CheckTarget> targets,
       Set<String> fileNames) {
 
-    Set<String> topics() {
+    public Set<String> topics() {
       return Stream.concat(
               targets.stream().map(target -> target.source().partition()),
               whole.stream()
@@ -67,7 +67,7 @@ final class CheckTargets {
           .collect(Collectors.toSet());
     }
 
-    boolean isAsked(Finding finding) {
+    public boolean isAsked(Finding finding) {
       return fileNames.isEmpty()
           || finding.exhibits().stream()
               .anyMatch(e -> fileNames.contains(e.file().getFileName().toString()));
@@ -78,7 +78,7 @@ final class CheckTargets {
    * @param notes takes what is said of paths and entries that are not used as they are
    * @param failures takes what cannot be checked
    */
-  CheckTargets(
+  public CheckTargets(
       EvidenceView view,
       CheckRequest request,
       BrokerNames brokerNames,
@@ -91,11 +91,11 @@ final class CheckTargets {
     this.failures = failures;
   }
 
-  List<Broker> brokers() {
+  public List<Broker> brokers() {
     return brokers;
   }
 
-  void resolve() {
+  public void resolve() {
     Intake intake = Intake.of(view, request.paths());
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());

@@ -14,12 +14,12 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.message.InternalTopic;
 
 /** Tells of brokers that are checked together and name different clusters. */
-final class ClusterIds {
+public final class ClusterIds {
   private final Map<String, Set<String>> namesByCluster = new LinkedHashMap<>();
   private final Map<String, String> clusterByTopicId = new HashMap<>();
   private boolean shareTopic;
 
-  void add(ReplicaSource source, CheckedPartition checked) {
+  public void add(ReplicaSource source, CheckedPartition checked) {
     Optional<String> cluster = source.logDir().meta().flatMap(MetaProperties::clusterId);
     if (cluster.isEmpty()) {
       return;
@@ -36,7 +36,7 @@ final class ClusterIds {
   }
 
   /** Brokers of several clusters may be checked at once; one topic under two ids is a fault. */
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     if (namesByCluster.size() < 2) {
       return List.of();
     }

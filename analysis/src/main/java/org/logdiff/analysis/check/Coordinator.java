@@ -46,7 +46,7 @@ import org.logdiff.format.privacy.Shown;
  * What {@code __transaction_state} in the given log dirs says, read once and only when a
  * transaction is open somewhere. Several threads may ask.
  */
-final class Coordinator {
+public final class Coordinator {
   private final EvidenceView view;
   private final List<Path> logDirs;
   private final BrokerNames names;
@@ -66,7 +66,7 @@ final class Coordinator {
     this(view, logDirs, List.of(), names, copies);
   }
 
-  Coordinator(
+  public Coordinator(
       EvidenceView view,
       List<Path> logDirs,
       List<Path> others,
@@ -79,7 +79,7 @@ final class Coordinator {
     this.copies = copies;
   }
 
-  BrokerCopies copies() {
+  public BrokerCopies copies() {
     return copies;
   }
 
@@ -295,7 +295,7 @@ final class Coordinator {
   }
 
   /** What of it could not be read, and what it has left open. */
-  synchronized List<NotExamined> notes() {
+  public synchronized List<NotExamined> notes() {
     return Stream.concat(
             Stream.concat(
                 outlooks == null ? Stream.empty() : outlooks.coordinator().notes().stream(),

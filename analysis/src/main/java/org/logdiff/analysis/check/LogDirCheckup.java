@@ -30,7 +30,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.privacy.Shown;
 
 /** Checks the files of a broker's log dirs that belong to no partition, and the names in them. */
-final class LogDirCheckup {
+public final class LogDirCheckup {
   private static final String META_EFFECT = "the broker does not start";
 
   private final CheckContext context;
@@ -42,17 +42,17 @@ final class LogDirCheckup {
    * @param metadata which tells the topic ids of some topics; of those each partition is checked by
    *     itself
    */
-  LogDirCheckup(String name, Optional<Integer> nodeId, ClusterMetadataLog metadata) {
+  public LogDirCheckup(String name, Optional<Integer> nodeId, ClusterMetadataLog metadata) {
     this.metadata = metadata;
     context = CheckContext.ofLogDir(name, nodeId);
   }
 
-  List<FindingDraft> drafts() {
+  public List<FindingDraft> drafts() {
     return drafts;
   }
 
   /** What could not be examined. */
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     return notes;
   }
 
@@ -61,7 +61,7 @@ final class LogDirCheckup {
    *
    * @throws IOException if it cannot be read
    */
-  void check(LogDirectory logDir) throws IOException {
+  public void check(LogDirectory logDir) throws IOException {
     damaged(
         logDir.path().resolve(MetaProperties.FILE_NAME),
         logDir.metaProperties().damages(),
@@ -182,7 +182,7 @@ final class LogDirCheckup {
   }
 
   /** One broker has one directory in use for each partition. */
-  void duplicates(EvidenceView view, List<LogDirectory> logDirs, BrokerCopies copies) {
+  public void duplicates(EvidenceView view, List<LogDirectory> logDirs, BrokerCopies copies) {
     Map<TopicPartition, List<Path>> holders = new TreeMap<>();
     for (LogDirectory logDir : logDirs) {
       for (PartitionDirectoryName name : logDir.partitions()) {

@@ -16,9 +16,9 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * Marks the findings of a log dir that are only about partitions which were not selected. They are
  * reported, and their repair is left to another run.
  */
-record OtherPartitions(PartitionSelection selection) {
+public record OtherPartitions(PartitionSelection selection) {
   /** A slim copy has the marks of the selection with which it was collected. */
-  Finding marked(Finding finding) {
+  public Finding marked(Finding finding) {
     List<PartitionDirectoryName> named =
         namesIn(finding).flatMap(name -> PartitionDirectoryName.parse(name).stream()).toList();
     boolean isOutside =

@@ -57,11 +57,11 @@ public record QuotedCheck(
     return quoted;
   }
 
-  static QuotedCheck in(SlimCopy copy) throws IOException {
+  public static QuotedCheck in(SlimCopy copy) throws IOException {
     return copy.quoted(SlimCopy.CHECK, QuotedCheck.class, Path.of(copy.manifest().logDir()));
   }
 
-  List<Finding> ofLogDir(SlimCopy copy, String name) {
+  public List<Finding> ofLogDir(SlimCopy copy, String name) {
     return named(logDirs.getOrDefault(copy.manifest().logDir(), List.of()), name);
   }
 

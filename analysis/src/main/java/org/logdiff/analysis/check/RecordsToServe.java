@@ -23,10 +23,10 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.privacy.Shown;
 
 /** The check of the logs that a broker will serve, for {@code start}. */
-final class RecordsToServe {
+public final class RecordsToServe {
   private RecordsToServe() {}
 
-  static Map<Path, Examination.CheckedLog> check(
+  public static Map<Path, Examination.CheckedLog> check(
       EvidenceView view,
       List<Path> logDirs,
       List<ReplicaSource> logs,

@@ -21,7 +21,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
 /** The check of one replica, which may run beside others, and what came of it. */
-final class ReplicaJob {
+public final class ReplicaJob {
   static final String STEP = ": checking";
 
   private final EvidenceView view;
@@ -41,7 +41,7 @@ final class ReplicaJob {
    * @param account of the broker; empty if the caller simulates the start and reads the account
    *     itself
    */
-  ReplicaJob(
+  public ReplicaJob(
       EvidenceView view,
       CheckTarget target,
       CheckRequest request,
@@ -59,21 +59,21 @@ final class ReplicaJob {
   }
 
   /** After {@link #run}: what could not be done. */
-  List<String> failures() {
+  public List<String> failures() {
     return failures;
   }
 
   /** After {@link #run}: what was not examined because the whole replica was not. */
-  List<NotExamined> notes() {
+  public List<NotExamined> notes() {
     return notes;
   }
 
-  ReplicaSource source() {
+  public ReplicaSource source() {
     return target.source();
   }
 
   /** After {@link #run}; empty if there was nothing to check, or no way to. */
-  Optional<CheckedPartition> checked() {
+  public Optional<CheckedPartition> checked() {
     return Optional.ofNullable(checked);
   }
 
@@ -109,7 +109,7 @@ final class ReplicaJob {
    *
    * @param spare threads that may help
    */
-  void run(SpareThreads spare) {
+  public void run(SpareThreads spare) {
     String name = target.source().partition().toString();
     try {
       Optional<SlimCopy> slim = target.source().logDir().slim();

@@ -6,16 +6,16 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 
 /** A batch whose checksum holds, in an array that is used again. */
-final class Batch implements Piece {
-  final RecordBatchHeader header;
-  final byte[] array;
-  final int at;
+public final class Batch implements Piece {
+  public final RecordBatchHeader header;
+  public final byte[] array;
+  public final int at;
 
   /** The name of the other replica that it is from; null for the replica's own. */
-  final String filledFrom;
+  public final String filledFrom;
 
   /** Whether it is a marker that was damaged on disk and put right by its checksum. */
-  final boolean isRepaired;
+  public final boolean isRepaired;
 
   Batch(RecordBatchHeader header, byte[] array, int at, String filledFrom, boolean isRepaired) {
     this.header = header;
@@ -25,11 +25,11 @@ final class Batch implements Piece {
     this.isRepaired = isRepaired;
   }
 
-  static Batch of(byte[] bytes, boolean isRepaired) {
+  public static Batch of(byte[] bytes, boolean isRepaired) {
     return new Batch(RecordBatchHeader.read(bytes, 0), bytes, 0, null, isRepaired);
   }
 
-  Batch from(String replica) {
+  public Batch from(String replica) {
     return new Batch(header, array, at, replica, isRepaired);
   }
 
@@ -44,7 +44,7 @@ final class Batch implements Piece {
   }
 
   /** Its record if it is a COMMIT or ABORT marker. An empty control batch ends nothing. */
-  Optional<ControlRecord> marker(RecordCursor records) {
+  public Optional<ControlRecord> marker(RecordCursor records) {
     return header.isControl() && records.open(array, at) && records.next()
         ? ControlRecord.of(records.record()).filter(record -> record.type().isEndTransaction())
         : Optional.empty();

@@ -6,12 +6,12 @@ import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 
 /** Which topic a salvaged directory is for, and the id that it gets. */
-record Destination(Replacement.Topic topic, Optional<KafkaUuid> topicId) {
+public record Destination(Replacement.Topic topic, Optional<KafkaUuid> topicId) {
 
   /**
    * @param givenId by the operator; it overrides the metadata, of which the copy may be older
    */
-  static Destination of(GivenReplica given, Optional<KafkaUuid> givenId) {
+  public static Destination of(GivenReplica given, Optional<KafkaUuid> givenId) {
     Optional<TopicHistory> latest = given.metadata().topic(given.partition().orElseThrow().topic());
     Optional<KafkaUuid> liveId =
         latest.filter(topic -> topic.removed().isEmpty()).map(TopicHistory::topicId);
@@ -27,7 +27,7 @@ record Destination(Replacement.Topic topic, Optional<KafkaUuid> topicId) {
         : new Destination(Replacement.Topic.SAME, given.topicId());
   }
 
-  boolean isNewTopic() {
+  public boolean isNewTopic() {
     return topic != Replacement.Topic.SAME;
   }
 }

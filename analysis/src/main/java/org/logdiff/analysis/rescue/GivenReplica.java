@@ -42,7 +42,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** An opened replica that somebody wants records from, with the account of its offsets. */
-final class GivenReplica implements Closeable {
+public final class GivenReplica implements Closeable {
   private final FoundReplica found;
   private final GivenCluster cluster;
   private final Progress progress;
@@ -85,7 +85,7 @@ final class GivenReplica implements Closeable {
    * @param notes takes what was not examined
    * @param failures takes why it cannot be opened
    */
-  static Optional<GivenReplica> open(
+  public static Optional<GivenReplica> open(
       EvidenceView view,
       List<Path> directories,
       List<List<Path>> beside,
@@ -164,43 +164,43 @@ final class GivenReplica implements Closeable {
   }
 
   /** The log as it is read; see {@link ReadSegments#replica}. */
-  Replica replica() {
+  public Replica replica() {
     return segments.replica();
   }
 
-  ReadSegments segments() {
+  public ReadSegments segments() {
     return segments;
   }
 
-  String name() {
+  public String name() {
     return replica().name();
   }
 
   /** Empty if neither a directory's name nor the user tells it. */
-  Optional<TopicPartition> partition() {
+  public Optional<TopicPartition> partition() {
     return Optional.of(found.source().partition())
         .filter(named -> !named.equals(FoundReplica.NAMELESS));
   }
 
-  Optional<Integer> nodeId() {
+  public Optional<Integer> nodeId() {
     return found.nodeId();
   }
 
   /** Of its broker, as far as they were given. */
-  List<Path> logDirs() {
+  public List<Path> logDirs() {
     return found.logDirs();
   }
 
   /** Whether its broker has renamed it, to delete it or as a stray. */
-  boolean isSetAside() {
+  public boolean isSetAside() {
     return found.isSetAside();
   }
 
-  Optional<KafkaUuid> topicId() {
+  public Optional<KafkaUuid> topicId() {
     return topicId;
   }
 
-  IndexedAborts aborts() {
+  public IndexedAborts aborts() {
     return aborts;
   }
 
@@ -236,7 +236,7 @@ final class GivenReplica implements Closeable {
   }
 
   /** Takes what a comparison says about this replica. */
-  void consider(ComparisonReport comparison) throws IOException {
+  public void consider(ComparisonReport comparison) throws IOException {
     for (ComparedReplica each :
         comparison.partitions().stream().flatMap(ComparedReplica::allIn).toList()) {
       if (replica().view().isSame(each.replica().directory(), replica().directory())) {
@@ -246,7 +246,7 @@ final class GivenReplica implements Closeable {
   }
 
   /** Empty if this replica was not compared with another one. */
-  Optional<ComparedReplica> compared() {
+  public Optional<ComparedReplica> compared() {
     return compared;
   }
 
@@ -256,20 +256,20 @@ final class GivenReplica implements Closeable {
   }
 
   /** Why no records should be taken from this replica. */
-  Optional<String> objection() {
+  public Optional<String> objection() {
     return compared
         .flatMap(own -> own.wrongRecords(mayBeCompacted()))
         .map(finding -> "the comparison of the replicas finds " + finding.kind().id());
   }
 
   /** The {@link ReadSegments#balance}, with the gaps that the comparison shows to be compacted. */
-  Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
+  public Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
     Balance balance = segments.balance(asked, readToOffset, holes, leftOut);
     return compared.map(own -> own.verified(balance)).orElse(balance);
   }
 
   /** Whether the log ends inside a completed transaction. This reads the log once more. */
-  Optional<NotExamined> againstCoordinators(BrokerNames names) {
+  public Optional<NotExamined> againstCoordinators(BrokerNames names) {
     return logDirs().isEmpty()
             || isSetAside()
             || !CompletedTransactions.appliesTo(found.source(), metadata())
@@ -289,19 +289,19 @@ final class GivenReplica implements Closeable {
             .map(Contradiction::note);
   }
 
-  ClusterMetadataLog metadata() {
+  public ClusterMetadataLog metadata() {
     return cluster.metadata();
   }
 
   /** The topic that these files are of, which may have been deleted since. */
-  Optional<TopicHistory> topicHistory() {
+  public Optional<TopicHistory> topicHistory() {
     return topicId.isPresent() ? metadata().topic(topicId.get()) : metadata().topic(topic());
   }
 
   /**
    * @param topic what has become of the topic that these files are of
    */
-  Origin origin(Replacement.Topic topic) {
+  public Origin origin(Replacement.Topic topic) {
     Map<String, String> settings = new TreeMap<>();
     List<List<Integer>> assignment = new ArrayList<>();
     topicHistory()
@@ -340,14 +340,14 @@ final class GivenReplica implements Closeable {
                 : List.of());
   }
 
-  ReplicaConfig config() {
+  public ReplicaConfig config() {
     if (config == null) {
       config = configOf(topicHistory());
     }
     return config;
   }
 
-  ReplicaConfig configOf(Optional<TopicHistory> history) {
+  public ReplicaConfig configOf(Optional<TopicHistory> history) {
     return configuration(history).last(nodeId());
   }
 
@@ -361,7 +361,7 @@ final class GivenReplica implements Closeable {
     return TopicConfiguration.of(topic(), cluster.config(), metadata(), history, wasCleaned);
   }
 
-  boolean mayBeCompacted() {
+  public boolean mayBeCompacted() {
     return replica().cleanedTo().isPresent() || config().mayBeCompacted();
   }
 

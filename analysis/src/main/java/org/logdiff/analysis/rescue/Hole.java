@@ -61,7 +61,7 @@ public record Hole(
                 why));
   }
 
-  Hole part(Kind partKind, long first, long last) {
+  public Hole part(Kind partKind, long first, long last) {
     return new Hole(partKind, first, last, true, mayHoldMarker, file, position, lengthBytes, why);
   }
 }

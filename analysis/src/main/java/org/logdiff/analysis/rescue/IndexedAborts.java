@@ -27,7 +27,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * checksum, so an entry counts only if it fits its file and its neighbours, and a file proves that
  * a transaction was not aborted only if all its entries do.
  */
-final class IndexedAborts {
+public final class IndexedAborts {
   private static final int CHUNK_BYTES = TransactionIndex.ENTRY_SIZE_BYTES << 12;
 
   /** Has the ABORTs of all producers. */
@@ -122,7 +122,7 @@ final class IndexedAborts {
   }
 
   /** The aborted transactions that began before the first segment, in the order of their ABORTs. */
-  List<AbortedTxn> begunEarlier() {
+  public List<AbortedTxn> begunEarlier() {
     return begunEarlier;
   }
 

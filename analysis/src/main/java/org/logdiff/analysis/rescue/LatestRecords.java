@@ -6,7 +6,7 @@ import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.format.batch.RecordCursor;
 
 /** The latest record of each key, off the heap as in {@link LatestOffsets}. */
-final class LatestRecords implements AutoCloseable {
+public final class LatestRecords implements AutoCloseable {
   static final long NONE = LatestOffsets.NONE;
 
   private final LatestOffsets table;
@@ -26,14 +26,14 @@ final class LatestRecords implements AutoCloseable {
   }
 
   /** Of the committed records of a log. */
-  static LatestRecords of(Piece.Source log, Outcomes outcomes, long logStartOffset)
+  public static LatestRecords of(Piece.Source log, Outcomes outcomes, long logStartOffset)
       throws IOException {
     LatestRecords latest = new LatestRecords();
     eachCommitted(log, outcomes, logStartOffset, latest::put);
     return latest;
   }
 
-  static void eachCommitted(
+  public static void eachCommitted(
       Piece.Source log, Outcomes outcomes, long logStartOffset, Visitor visitor)
       throws IOException {
     RecordCursor records = new RecordCursor();
@@ -57,12 +57,12 @@ final class LatestRecords implements AutoCloseable {
   }
 
   /** Of the latest record with the same key; {@link #NONE} without one. */
-  long offsetOf(RecordCursor record) {
+  public long offsetOf(RecordCursor record) {
     return packed(record) >> 1;
   }
 
   /** Whether the latest record with the same key is there, and is no tombstone. */
-  boolean hasValue(RecordCursor record) {
+  public boolean hasValue(RecordCursor record) {
     long packed = packed(record);
     return packed != NONE && (packed & 1) == 1;
   }

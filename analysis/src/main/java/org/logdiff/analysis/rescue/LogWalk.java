@@ -22,7 +22,7 @@ import org.logdiff.format.batch.SpanKind;
  * Walks one replica from batch to batch, also past damage, and gives what lies between two of them
  * as one {@link Hole}. Offsets that compaction can have removed are no hole.
  */
-final class LogWalk implements Piece.Source {
+public final class LogWalk implements Piece.Source {
   private static final long PROGRESS_BYTES = 8 << 20;
 
   /** To read past so many offsets costs no more than to look one up. */
@@ -65,7 +65,7 @@ final class LogWalk implements Piece.Source {
   /**
    * @param decodesRecords whether a batch whose records cannot be decoded is a hole too
    */
-  LogWalk(GivenReplica given, boolean decodesRecords) {
+  public LogWalk(GivenReplica given, boolean decodesRecords) {
     this.given = given;
     this.decodesRecords = decodesRecords;
     segments = given.replica().segments();
@@ -88,7 +88,7 @@ final class LogWalk implements Piece.Source {
   }
 
   /** Leaves out the segments before that of an offset, unless it has reached them. */
-  LogWalk skipTo(long offset) {
+  public LogWalk skipTo(long offset) {
     int wanted = given.replica().segmentOf(offset);
     if (wanted > segment + 1) {
       segment = wanted - 1;
@@ -143,7 +143,7 @@ final class LogWalk implements Piece.Source {
    *
    * @param needsEnd whether a doubt about the log end leaves the answer open
    */
-  List<NotExamined> doubts(boolean needsEnd) {
+  public List<NotExamined> doubts(boolean needsEnd) {
     List<NotExamined> doubts = new ArrayList<>();
     if (misplaced != null) {
       doubts.add(
@@ -255,7 +255,7 @@ final class LogWalk implements Piece.Source {
   }
 
   /** Records that cannot be read are no damage if they are too many or of a later codec. */
-  static boolean isDamage(RecordBatchHeader header, String trouble) {
+  public static boolean isDamage(RecordBatchHeader header, String trouble) {
     return Compression.of(header.compressionId()).isPresent()
         && FormatLimits.excess(trouble).isEmpty();
   }

@@ -26,13 +26,13 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** Opens segment files that are no broker's log as if they were a replica. */
-final class LooseSegments {
+public final class LooseSegments {
   private LooseSegments() {}
 
   /**
    * The {@code .deleted} segments of a folder that has no others, as when only these were saved.
    */
-  static List<SegmentFiles> onlyDeletedIn(PartitionDirectory folder) {
+  public static List<SegmentFiles> onlyDeletedIn(PartitionDirectory folder) {
     return folder.leftoverSegments().stream()
         .filter(files -> folder.segments().isEmpty())
         .filter(files -> files.leftover().orElseThrow() == LeftoverSuffix.DELETED)

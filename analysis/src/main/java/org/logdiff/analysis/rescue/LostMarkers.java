@@ -34,7 +34,7 @@ import org.logdiff.analysis.witness.TransactionCoordinatorLog;
  *   <tr><td>none of its records is left, so the outcome changes nothing</td></tr>
  * </table>
  */
-final class LostMarkers {
+public final class LostMarkers {
   private final GivenReplica given;
   private final List<OtherReplica> others;
   private final Map<Long, Outcome> stated;
@@ -51,19 +51,19 @@ final class LostMarkers {
   /**
    * @param stated outcomes by the first offset of a transaction
    */
-  LostMarkers(GivenReplica given, List<OtherReplica> others, Map<Long, Outcome> stated) {
+  public LostMarkers(GivenReplica given, List<OtherReplica> others, Map<Long, Outcome> stated) {
     this.given = given;
     this.others = others;
     this.stated = stated;
   }
 
   /** The markers to be written, by offset. */
-  NavigableMap<Long, RestoredMarker> restored() {
+  public NavigableMap<Long, RestoredMarker> restored() {
     return restored;
   }
 
   /** The statements that no undecided transaction has asked for. */
-  List<Long> unusedStatements() {
+  public List<Long> unusedStatements() {
     return stated.keySet().stream().filter(at -> !usedStatements.contains(at)).sorted().toList();
   }
 

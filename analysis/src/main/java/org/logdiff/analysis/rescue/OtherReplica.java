@@ -16,7 +16,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** A replica that the one being rescued is held against. */
-final class OtherReplica implements Closeable {
+public final class OtherReplica implements Closeable {
   private final GivenReplica given;
   private final Outcomes outcomes;
   private final long sharedEndOffset;
@@ -31,7 +31,7 @@ final class OtherReplica implements Closeable {
   }
 
   /** Opens the same partition in each of some directories; failures say which cannot be. */
-  static List<OtherReplica> open(
+  public static List<OtherReplica> open(
       GivenReplica own,
       List<List<Path>> brokers,
       BrokerNames names,
@@ -96,37 +96,37 @@ final class OtherReplica implements Closeable {
     return true;
   }
 
-  GivenReplica given() {
+  public GivenReplica given() {
     return given;
   }
 
-  String name() {
+  public String name() {
     return given.name();
   }
 
-  Outcomes outcomes() {
+  public Outcomes outcomes() {
     return outcomes;
   }
 
   /** Below this offset the two are proven to be of one history. */
-  long sharedEndOffset() {
+  public long sharedEndOffset() {
     return sharedEndOffset;
   }
 
   /** Whether it would have a record of the shared history at an offset, but for compaction. */
-  boolean covers(long offset) {
+  public boolean covers(long offset) {
     return offset >= given.replica().logStartOffset()
         && offset < sharedEndOffset
         && !holes.intersects(offset, offset);
   }
 
   /** Whether damage or a missing segment has cost it any offset. */
-  boolean hasHoles() {
+  public boolean hasHoles() {
     return !holes.isEmpty();
   }
 
   /** Read when first asked for. */
-  LatestRecords latest() throws IOException {
+  public LatestRecords latest() throws IOException {
     if (latest == null) {
       latest =
           LatestRecords.of(new LogWalk(given, false), outcomes, given.replica().logStartOffset());

@@ -28,7 +28,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * How each transaction of a log has ended, by its markers. Where a marker may have been lost,
  * {@link LostMarkers} decides.
  */
-final class Outcomes {
+public final class Outcomes {
   /** Of producers between their transactions, those that wrote last. The others prove less. */
   private static final int REMEMBERED_PRODUCERS = 100_000;
 
@@ -75,7 +75,7 @@ final class Outcomes {
   /**
    * @param mustEndAll whether no coordinator will ever end what is open, as in a deleted topic
    */
-  static Outcomes of(GivenReplica given, Piece.Source log, LostMarkers lost, boolean mustEndAll)
+  public static Outcomes of(GivenReplica given, Piece.Source log, LostMarkers lost, boolean mustEndAll)
       throws IOException {
     Outcomes outcomes = new Outcomes(given, lost);
     for (Piece piece = log.next(); piece != null; piece = log.next()) {
@@ -92,7 +92,7 @@ final class Outcomes {
   }
 
   /** Of a batch of data; what is in no transaction is committed. */
-  Outcome of(RecordBatchHeader batch) {
+  public Outcome of(RecordBatchHeader batch) {
     if (!batch.isTransactional()) {
       return Outcome.COMMITTED;
     }
@@ -106,17 +106,17 @@ final class Outcomes {
     return open != null && open <= batch.baseOffset() ? Outcome.OPEN : Outcome.COMMITTED;
   }
 
-  boolean hasTransactions() {
+  public boolean hasTransactions() {
     return !producers.isEmpty();
   }
 
   /** Those that are open or unknown, by first offset. */
-  List<UnendedTransaction> unended() {
+  public List<UnendedTransaction> unended() {
     return unended;
   }
 
   /** What could tell an outcome that is unknown, and was not copied. */
-  Optional<NotExamined> missingEvidence() {
+  public Optional<NotExamined> missingEvidence() {
     return UnknownEvidence.note(
             given.replica(),
             "the broker's own files may tell how the unknown transactions ended",
@@ -126,7 +126,7 @@ final class Outcomes {
   }
 
   /** Whether an offset lies within one of them. */
-  boolean isUnendedAround(long offset) {
+  public boolean isUnendedAround(long offset) {
     return unended.stream().anyMatch(t -> t.firstOffset() <= offset && offset <= t.lastOffset());
   }
 

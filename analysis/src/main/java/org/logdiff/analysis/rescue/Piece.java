@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 
 /** What comes next in a log, by offsets. */
-sealed interface Piece permits Batch, Hole {
+public sealed interface Piece permits Batch, Hole {
 
   long firstOffset();
 

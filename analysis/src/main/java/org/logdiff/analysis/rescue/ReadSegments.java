@@ -30,10 +30,10 @@ import org.logdiff.format.layout.SegmentFiles;
  * Divides the account of a partition into three: the segments that are read, the missing offsets
  * that are holes in that log, and the entries that are left out.
  */
-final class ReadSegments {
+public final class ReadSegments {
 
   /** Which of the records are read that the broker has deleted, but not yet erased. */
-  enum Deleted {
+  public enum Deleted {
     NONE,
     /** Those that retention or DeleteRecords has removed. */
     EXPIRED,
@@ -87,7 +87,7 @@ final class ReadSegments {
   }
 
   /** Draws up the account again, with what the replicas of other brokers show. */
-  void consider(List<ReadSegments> others) throws IOException {
+  public void consider(List<ReadSegments> others) throws IOException {
     if (!others.isEmpty()) {
       account = broker.of(partition, stored, others.stream().map(ReadSegments::stored).toList());
       settle();
@@ -113,12 +113,12 @@ final class ReadSegments {
   }
 
   /** Whether a replica in the ISR or the ELR shows that nothing was committed from an offset on. */
-  boolean isBeyondAllCommitted(long offset) {
+  public boolean isBeyondAllCommitted(long offset) {
     return offset >= committedLimit;
   }
 
   /** Takes offsets between two segments for missing, on evidence that the account does not have. */
-  void addMissing(List<Entry> entries) {
+  public void addMissing(List<Entry> entries) {
     missing.addAll(entries);
   }
 
@@ -158,7 +158,7 @@ final class ReadSegments {
   }
 
   /** The replica as its broker would load it. */
-  Replica stored() {
+  public Replica stored() {
     return stored;
   }
 
@@ -176,11 +176,11 @@ final class ReadSegments {
   }
 
   /** Whether records are read that the broker no longer serves. */
-  boolean readsDeletedRecords() {
+  public boolean readsDeletedRecords() {
     return lastDeletedOffset().isPresent();
   }
 
-  OptionalLong lastDeletedOffset() {
+  public OptionalLong lastDeletedOffset() {
     return account.entries().stream()
         .filter(
             entry ->
@@ -190,7 +190,7 @@ final class ReadSegments {
   }
 
   /** Whether records that the broker has deleted are taken from another replica. */
-  boolean restoresFromOther() {
+  public boolean restoresFromOther() {
     return account.entries().stream().anyMatch(this::isRestoredFromOther);
   }
 
@@ -214,7 +214,7 @@ final class ReadSegments {
   }
 
   /** The contradictions between this log and other files. */
-  List<NotExamined> contradictions() {
+  public List<NotExamined> contradictions() {
     return account.contradictions().stream().map(Contradiction::note).toList();
   }
 
@@ -223,7 +223,7 @@ final class ReadSegments {
   }
 
   /** Whether the offsets before the first segment are in tiered storage, or may be. */
-  boolean mayContinueInTieredStorage() {
+  public boolean mayContinueInTieredStorage() {
     long first = segments.get(0).baseOffset();
     return leftOut().stream()
         .filter(entry -> entry.offsets().first() < first)
@@ -234,7 +234,7 @@ final class ReadSegments {
   }
 
   /** The entries that are neither read nor holes, without mere copies of other entries. */
-  List<Entry> leftOut() {
+  public List<Entry> leftOut() {
     return account.entries().stream()
         .filter(
             entry -> !isRead(entry) && !isHole(entry) && entry.status() != Reason.Status.UNVERIFIED)

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.logdiff.format.batch.RecordCursor;
 
 /** Finds what a replica has at offsets that are asked for in ascending order. */
-final class Seeker {
+public final class Seeker {
   private final LogWalk walk;
   private final RecordCursor records = new RecordCursor();
   private Piece current;
@@ -12,12 +12,12 @@ final class Seeker {
   private Batch opened;
   private boolean isOnRecord;
 
-  Seeker(GivenReplica given) {
+  public Seeker(GivenReplica given) {
     walk = new LogWalk(given, false);
   }
 
   /** The first piece that reaches an offset; it may begin above it. Null if there is none. */
-  Piece reaching(long offset) throws IOException {
+  public Piece reaching(long offset) throws IOException {
     while (!isAtEnd && (current == null || current.lastOffset() < offset)) {
       current = walk.skipTo(offset).next();
       isAtEnd = current == null;
