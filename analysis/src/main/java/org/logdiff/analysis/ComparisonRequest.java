@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.logdiff.analysis.bulk.LossOptions;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.OperatorStatement;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.format.Internal;
 
 /**

@@ -1,7 +1,7 @@
 package org.logdiff.analysis;
 
 import java.util.Set;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 
 /**
  * Whether anything is about to be lost.

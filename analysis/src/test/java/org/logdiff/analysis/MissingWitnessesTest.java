@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.witness.InternalLog;
 
 /** The proof of a marker of unknown type asks only for files that were not given. */
 class MissingWitnessesTest {

@@ -23,6 +23,7 @@ import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.ControllerNote.BrokerFenced;
 import org.logdiff.analysis.model.ControllerNote.BrokerRegistered;
@@ -33,7 +34,6 @@ import org.logdiff.analysis.model.Event;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.model.Witnessed;
-import org.logdiff.analysis.witness.InternalLog;
 
 /**
  * The cluster's metadata of a history, with the records that Kafka 4.4.0 writes: a change names

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.fetched.ObservedHistory;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.fetched.ObservedHistory;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaWriter;
@@ -25,8 +27,6 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Trust;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 
 /**

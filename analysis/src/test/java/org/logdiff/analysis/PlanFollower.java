@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.ExtraValues;
-import org.logdiff.analysis.bulk.MemoryScratch;
+import org.logdiff.analysis.evidence.bulk.MemoryScratch;
 import org.logdiff.analysis.model.RepairedPartition.Change;
 import org.logdiff.analysis.model.RepairedPartition.Elect;
 import org.logdiff.analysis.model.RepairedPartition.Produce;

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.words.Advice;

@@ -20,11 +20,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.bulk.LossOptions;
-import org.logdiff.analysis.bulk.MemoryScratch;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.OperatorStatement;
-import org.logdiff.analysis.config.OperatorStatement.Outage;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
+import org.logdiff.analysis.evidence.bulk.MemoryScratch;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement.Outage;
+import org.logdiff.analysis.evidence.witness.NotedTransactions;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.CoordinatorNote;
@@ -47,7 +48,6 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.NotedTransactions;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

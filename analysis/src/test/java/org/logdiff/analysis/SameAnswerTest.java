@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.format.disk.EvidenceView;

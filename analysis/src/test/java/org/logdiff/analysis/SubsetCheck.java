@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.PlanFollower.Way;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.RepairedPartition;
 import org.logdiff.analysis.model.RepairedPartition.Change;
 import org.logdiff.analysis.model.RepairedPartition.Values;

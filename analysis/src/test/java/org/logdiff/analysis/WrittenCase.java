@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.OldCleanerBug;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.cli.ProgramHelp.Purpose;
 import org.logdiff.cli.check.CheckCommand;
 import org.logdiff.cli.clean.CleanCommand;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jline.utils.Signals;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Console;

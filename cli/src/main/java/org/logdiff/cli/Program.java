@@ -3,7 +3,7 @@ package org.logdiff.cli;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.logdiff.analysis.replica.UnreadFiles;
+import org.logdiff.analysis.evidence.replica.UnreadFiles;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;

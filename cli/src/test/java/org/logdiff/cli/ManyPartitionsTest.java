@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.bulk.LossOptions;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.samples.generate.GenerateReplicas;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.samples.Samples;
 
 /** What a plan does about an earlier pause and about Strimzi, without a metadata log. */

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;

@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.fetched.ObservedPeriod;
-import org.logdiff.analysis.replica.intake.ForeignDescription;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.replica.intake.ForeignDescription;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -9,8 +9,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Asks a running cluster where transactions are open, without fetching any records. */

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
 
 /** Collects the partitions of {@code __transaction_state} that are offline or under-replicated. */
 final class CoordinatorIsrs {

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.fetched.FetchedReplica.EarlierHighWatermark;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica.EarlierHighWatermark;
 import org.logdiff.format.TopicPartition;
 
 /**

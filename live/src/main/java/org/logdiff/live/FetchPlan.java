@@ -3,7 +3,7 @@ package org.logdiff.live;
 import java.io.IOException;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
 

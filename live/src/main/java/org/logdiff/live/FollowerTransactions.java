@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.logdiff.analysis.fetched.ObservedPeriod;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.format.TopicPartition;
 

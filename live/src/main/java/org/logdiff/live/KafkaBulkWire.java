@@ -28,8 +28,8 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
-import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /** The requests about many partitions, sent over the connections of a {@link KafkaWire}. */

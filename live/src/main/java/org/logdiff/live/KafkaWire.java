@@ -75,8 +75,8 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
-import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.identity.ReplicaIdentities;
+import org.logdiff.analysis.evidence.replica.identity.ReplicaIdentities;
 
 /** The ids that a running cluster reports. */
 final class ListedIdentities implements ReplicaIdentities {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.collect.MetadataWithoutSecrets;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.fetched.FetchManifest.Note;
+import org.logdiff.analysis.evidence.fetched.FetchManifest.Note;
 import org.logdiff.format.privacy.MarkedNames;
 
 /** What was refused or left out. Each is told once, with the ACL that would help. */

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -1,8 +1,8 @@
 package org.logdiff.live;
 
 import java.util.List;
-import org.logdiff.analysis.replica.select.ExcludedTopics;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.ExcludedTopics;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /**

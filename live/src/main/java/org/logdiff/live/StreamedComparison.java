@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
+import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.TopicPartition;
 
 /** Fetches a part of a cluster, compares it, confirms its findings, and goes on to the next. */

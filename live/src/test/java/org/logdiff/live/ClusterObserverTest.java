@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /** Brokers whose answers differ from each other, or from one request to the next. */

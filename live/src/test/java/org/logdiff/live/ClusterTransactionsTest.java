@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Which partitions {@code txns --open} has to fetch. */

@@ -3,7 +3,7 @@ package org.logdiff.analysis.assess;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Set;
-import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 
 /**
  * One replica, with what is to be thought of it.

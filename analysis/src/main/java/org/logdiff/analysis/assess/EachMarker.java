@@ -2,7 +2,7 @@ package org.logdiff.analysis.assess;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 
 /**

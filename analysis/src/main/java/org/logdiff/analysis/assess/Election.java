@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
 
 /**

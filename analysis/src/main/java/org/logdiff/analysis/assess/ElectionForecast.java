@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.BrokerCopy;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * The next election of a partition, and what each replica truncates after it

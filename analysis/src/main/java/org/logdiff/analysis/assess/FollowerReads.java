@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.format.message.InternalTopic;
 
 /**

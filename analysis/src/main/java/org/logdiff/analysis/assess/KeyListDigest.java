@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.format.Bytes;
 
 /**

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**

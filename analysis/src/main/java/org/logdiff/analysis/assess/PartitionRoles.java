@@ -3,10 +3,10 @@ package org.logdiff.analysis.assess;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.config.DescribedPartition;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.config.DescribedPartition;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.assess;
 
-import org.logdiff.analysis.config.ConfigOrigin;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.ConfigOrigin;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.report.ReplicaEvidence;
 
 /** Turns a topic's settings into the form in which reports and plans have them. */

@@ -3,7 +3,7 @@ package org.logdiff.analysis.assess;
 import java.util.BitSet;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.bulk.Block;
+import org.logdiff.analysis.evidence.bulk.Block;
 import org.logdiff.format.Bytes;
 
 /**

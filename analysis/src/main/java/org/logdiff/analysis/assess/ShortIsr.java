@@ -2,14 +2,14 @@ package org.logdiff.analysis.assess;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.assess;
 
 import java.util.List;
-import org.logdiff.analysis.replica.BrokerId;
+import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.message.InternalTopic;

@@ -3,7 +3,7 @@ package org.logdiff.analysis.check;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 
 /**
  * What to check.

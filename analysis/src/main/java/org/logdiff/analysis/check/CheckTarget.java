@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.replica.Availability;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.evidence.replica.Availability;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.layout.LogFileName;
 

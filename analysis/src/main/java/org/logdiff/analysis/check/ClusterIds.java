@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.message.InternalTopic;

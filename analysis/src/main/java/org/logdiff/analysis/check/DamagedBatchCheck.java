@@ -5,9 +5,9 @@ import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedSpan;
-import org.logdiff.analysis.replica.AtStart;
-import org.logdiff.analysis.replica.CutShort;
-import org.logdiff.analysis.replica.TailCase;
+import org.logdiff.analysis.evidence.replica.AtStart;
+import org.logdiff.analysis.evidence.replica.CutShort;
+import org.logdiff.analysis.evidence.replica.TailCase;
 import org.logdiff.analysis.report.FindingKind;
 
 /**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.TopicPartition;

@@ -9,13 +9,13 @@ import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.core.ReplicaCheck;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedLog;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.survey.Outlooks;
-import org.logdiff.analysis.witness.CoordinatorEntry;
 
 /**
  * No transaction is open at the log's end that its coordinator has ended, or has never had. Silent

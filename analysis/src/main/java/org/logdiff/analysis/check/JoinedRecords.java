@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedLog;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -21,7 +22,6 @@ import org.logdiff.analysis.transaction.health.BatchAfterAbort;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.leaderless.InterruptionScan;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Open records that the marker of their producer's later transaction will decide. */

@@ -6,10 +6,10 @@ import org.logdiff.analysis.check.core.OrdinaryBatches;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedBatch;
 import org.logdiff.analysis.check.core.WalkedLog;
-import org.logdiff.analysis.replica.Copying;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Copying;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 

@@ -7,7 +7,7 @@ import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.core.ReplicaCheck;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedLog;
-import org.logdiff.analysis.replica.AtStart;
+import org.logdiff.analysis.evidence.replica.AtStart;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;

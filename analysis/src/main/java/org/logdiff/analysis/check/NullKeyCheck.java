@@ -3,7 +3,7 @@ package org.logdiff.analysis.check;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedBatch;
 import org.logdiff.analysis.check.core.WalkedLog;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.RecordCursor;
 

@@ -6,7 +6,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedSpan;
-import org.logdiff.analysis.replica.walk.SegmentOverlap;
+import org.logdiff.analysis.evidence.replica.walk.SegmentOverlap;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;

@@ -4,7 +4,7 @@ import org.logdiff.analysis.check.core.BatchCheck;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedBatch;
 import org.logdiff.analysis.check.core.WalkedLog;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;
 

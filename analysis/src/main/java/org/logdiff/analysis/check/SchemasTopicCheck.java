@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.logdiff.analysis.check.core.ReplicaCheck;
 import org.logdiff.analysis.check.core.ReplicaFindings;
 import org.logdiff.analysis.check.core.WalkedLog;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 

@@ -2,7 +2,7 @@ package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.check.core.FindingDraft;
 import org.logdiff.analysis.check.core.ReplicaFindings;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * Reports the wrong entries of one index file, unless a truncation can have left them. Kafka's

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.format.Internal;
 
 /**

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import org.logdiff.analysis.replica.slim.SpanMap;
+import org.logdiff.analysis.evidence.replica.slim.SpanMap;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;

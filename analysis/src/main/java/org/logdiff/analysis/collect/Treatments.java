@@ -3,7 +3,7 @@ package org.logdiff.analysis.collect;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.BigEndian;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.KafkaUuid;

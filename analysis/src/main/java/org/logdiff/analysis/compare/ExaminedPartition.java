@@ -1,10 +1,10 @@
 package org.logdiff.analysis.compare;
 
 import java.util.List;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
-import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionLedger;

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.ReplicaOpener;
-import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.RecordPoint;
-import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.ReplicaOpener;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.OffsetCommitRecord;
 

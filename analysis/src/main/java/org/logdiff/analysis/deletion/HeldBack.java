@@ -3,7 +3,7 @@ package org.logdiff.analysis.deletion;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.ShortIsr;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * A record above the high watermark, which no consumer gets. From Kafka 3.7 on, the high watermark

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.witness.PartitionHistory;
-import org.logdiff.analysis.witness.RecordPoint;
-import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.evidence.witness.PartitionHistory;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.Bytes;
 
 /** How many partitions a topic has had, and what that says about the partition of a key. */

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.deletion;
 
-import org.logdiff.analysis.replica.key.ClientHashes;
+import org.logdiff.analysis.evidence.replica.key.ClientHashes;
 import org.logdiff.format.Bytes;
 
 /** The default partitioners of the common clients: a hash of the key, modulo the partitions. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.deletion.PartitionCounts.Choice;
-import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.format.Bytes;
 
 /**

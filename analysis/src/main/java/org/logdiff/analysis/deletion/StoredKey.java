@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.inspect.Explained.Outcome;
-import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.TopicPartition;
 
 /**

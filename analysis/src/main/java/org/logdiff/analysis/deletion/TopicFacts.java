@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.deletion;
 
 import java.util.OptionalLong;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.inspect.Explained.Outcome;
-import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.format.internal.OffsetCommitRecord;
 
 /**

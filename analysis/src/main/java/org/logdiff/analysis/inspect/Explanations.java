@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.Record;

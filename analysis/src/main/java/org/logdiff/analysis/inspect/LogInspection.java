@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;

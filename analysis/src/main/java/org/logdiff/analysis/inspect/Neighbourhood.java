@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 

@@ -7,7 +7,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.KeyLists;
 import org.logdiff.analysis.assess.KeyRepair;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 

@@ -47,7 +47,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.replica.ByProducer;
+import org.logdiff.analysis.evidence.replica.ByProducer;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;

@@ -10,7 +10,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.replica.BrokerId;
+import org.logdiff.analysis.evidence.replica.BrokerId;
 
 /**
  * Who is to lead a partition until it is repaired, and the order of replicas that brings it about.

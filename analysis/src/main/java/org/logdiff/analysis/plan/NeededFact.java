@@ -9,7 +9,7 @@ import static org.logdiff.analysis.plan.NeededFact.Source.PRESENT_SETTING;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /**
  * The facts that a step or a script needs before it deletes, rebuilds, moves away, aborts or

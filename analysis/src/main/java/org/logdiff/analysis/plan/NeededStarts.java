@@ -6,7 +6,7 @@ import java.util.Set;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.replica.BrokerCopy.Presence;
+import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 
 /** The starts of brokers that a plan has, or cannot do without. Its alternatives do not count. */
 public record NeededStarts(Plan plan) {

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;

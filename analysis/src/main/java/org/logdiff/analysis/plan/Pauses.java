@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.report.FindingKind;
 
 /**

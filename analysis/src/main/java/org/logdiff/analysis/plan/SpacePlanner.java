@@ -12,7 +12,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.format.TopicPartition;

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
 
 /**
  * Row "open question" of docs/reference/plan.md: while a question waits for its answer, a plan has

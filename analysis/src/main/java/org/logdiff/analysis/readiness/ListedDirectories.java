@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.config.node.NodeFile;
-import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.config.node.NodeFile;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

@@ -10,7 +10,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.Quorum;
 import org.logdiff.analysis.check.start.RaftLog;
-import org.logdiff.analysis.config.node.NodeFile;
+import org.logdiff.analysis.evidence.config.node.NodeFile;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.checkpoint.MetaProperties;

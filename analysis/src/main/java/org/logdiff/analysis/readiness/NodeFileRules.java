@@ -1,16 +1,16 @@
 package org.logdiff.analysis.readiness;
 
-import static org.logdiff.analysis.config.node.NodeFile.BOOTSTRAP_SERVERS;
-import static org.logdiff.analysis.config.node.NodeFile.BROKER_ID;
-import static org.logdiff.analysis.config.node.NodeFile.CORDONED_LOG_DIRS;
-import static org.logdiff.analysis.config.node.NodeFile.NODE_ID;
-import static org.logdiff.analysis.config.node.NodeFile.ROLES;
-import static org.logdiff.analysis.config.node.NodeFile.VOTERS;
+import static org.logdiff.analysis.evidence.config.node.NodeFile.BOOTSTRAP_SERVERS;
+import static org.logdiff.analysis.evidence.config.node.NodeFile.BROKER_ID;
+import static org.logdiff.analysis.evidence.config.node.NodeFile.CORDONED_LOG_DIRS;
+import static org.logdiff.analysis.evidence.config.node.NodeFile.NODE_ID;
+import static org.logdiff.analysis.evidence.config.node.NodeFile.ROLES;
+import static org.logdiff.analysis.evidence.config.node.NodeFile.VOTERS;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.config.node.NodeFile;
+import org.logdiff.analysis.evidence.config.node.NodeFile;
 
 /**
  * Why Kafka rejects a properties file, whatever the directories hold. Source: {@code

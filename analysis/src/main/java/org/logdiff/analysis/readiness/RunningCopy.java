@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
-import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 
 /**

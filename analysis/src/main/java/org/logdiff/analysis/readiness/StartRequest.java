@@ -3,8 +3,8 @@ package org.logdiff.analysis.readiness;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 
 /**
  * Whose start to replay.

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.replica.key.ClientHashes;
+import org.logdiff.analysis.evidence.replica.key.ClientHashes;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.privacy.Shown;
 

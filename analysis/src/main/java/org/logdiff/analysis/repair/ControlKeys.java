@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordHeader;

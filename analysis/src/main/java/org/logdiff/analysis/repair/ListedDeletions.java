@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.bulk.Scratch;
-import org.logdiff.analysis.replica.key.KeyIndex;
-import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.bulk.Scratch;
+import org.logdiff.analysis.evidence.replica.key.KeyIndex;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
 

@@ -11,12 +11,12 @@ import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.assess.OutdatedValues;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyIndex;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.repair.DisputedKey.Proposal;
 import org.logdiff.analysis.repair.RepairScope.Basis;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyIndex;
-import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.function.Function;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyIndex;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyIndex;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.format.Bytes;
 
 /** Finds the number of a saved key by a name for that key. It is kept off the heap. */

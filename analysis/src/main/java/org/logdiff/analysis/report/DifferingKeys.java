@@ -3,7 +3,7 @@ package org.logdiff.analysis.report;
 import java.util.List;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.KeyLists;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Internal;
 

@@ -2,7 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.Collection;
 import java.util.List;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 
 /**
  * What a finding or a reading says has happened to its replica, as data.

@@ -3,7 +3,7 @@ package org.logdiff.analysis.report;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 
 /**
  * One fault that was found, with everything that is needed to check it by hand.

@@ -3,7 +3,7 @@ package org.logdiff.analysis.report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.plan.words.KafkaTools;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.format.Internal;

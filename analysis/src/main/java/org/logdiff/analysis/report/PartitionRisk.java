@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 
 /**
  * What of a partition is about to be lost.

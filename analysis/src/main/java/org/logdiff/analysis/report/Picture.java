@@ -1,7 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 
 /**
  * Who has what around a finding.

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.replica.write.WrittenBatches;
+import org.logdiff.analysis.evidence.replica.write.WrittenBatches;
 import org.logdiff.format.batch.BatchChecksum;
 import org.logdiff.format.batch.HeaderFields;
 import org.logdiff.format.batch.RecordBatchHeader;

@@ -3,7 +3,7 @@ package org.logdiff.analysis.rescue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
 
 /** What a salvaged log would be with some replicas to fill its holes; nothing is written yet. */

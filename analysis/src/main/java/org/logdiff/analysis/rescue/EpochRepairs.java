@@ -3,7 +3,7 @@ package org.logdiff.analysis.rescue;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /**

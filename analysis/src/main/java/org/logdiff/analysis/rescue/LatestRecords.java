@@ -1,8 +1,8 @@
 package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
-import org.logdiff.analysis.replica.key.LatestOffsets;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.LatestOffsets;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.format.batch.RecordCursor;
 
 /** The latest record of each key, off the heap as in {@link LatestOffsets}. */

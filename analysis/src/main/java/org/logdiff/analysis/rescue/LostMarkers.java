@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.logdiff.analysis.evidence.witness.CoordinatorOutcome;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.CoordinatorOutcome;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 
 /**
  * Decides how a transaction has ended whose marker may have been in a hole, and where a marker must

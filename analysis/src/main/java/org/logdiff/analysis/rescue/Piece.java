@@ -1,7 +1,7 @@
 package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 /** What comes next in a log, by offsets. */
 public sealed interface Piece permits Batch, Hole {

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.key.LatestOffsets;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.LatestOffsets;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**

@@ -12,7 +12,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;

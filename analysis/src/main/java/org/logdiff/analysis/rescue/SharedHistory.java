@@ -1,8 +1,8 @@
 package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 

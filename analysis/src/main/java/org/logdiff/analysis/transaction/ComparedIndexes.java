@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.LossDetail;
-import org.logdiff.analysis.replica.Replica.AbortedIn;
+import org.logdiff.analysis.evidence.replica.Replica.AbortedIn;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.TransactionIndex;

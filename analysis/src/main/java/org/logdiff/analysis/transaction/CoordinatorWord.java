@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
-import org.logdiff.analysis.witness.alignment.AlignmentBudget;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.format.TopicPartition;
 
 /** What the transaction coordinator's log says of a producer's transaction. */

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.List;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * A transactional data batch, on all replicas together.

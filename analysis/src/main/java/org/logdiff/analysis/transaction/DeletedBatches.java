@@ -1,7 +1,7 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.List;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 /**
  * What segments that await deletion still tell of a log (docs/internals/semantics.md, section 6).

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.RandomAccess;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /**
  * Batches of a partition that concern transactions, in pages off the heap: a log can have hundreds

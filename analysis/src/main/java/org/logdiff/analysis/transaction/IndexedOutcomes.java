@@ -1,9 +1,9 @@
 package org.logdiff.analysis.transaction;
 
 import java.io.IOException;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 
 /** Which records of ended transactions a replica's index hides from read_committed consumers. */
 public final class IndexedOutcomes {

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.transaction;
 
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
 
 /**
  * An end that a replica lacks for a transaction of which the logs have too little for the ledger to

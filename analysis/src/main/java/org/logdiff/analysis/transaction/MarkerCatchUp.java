@@ -1,8 +1,8 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.List;
-import org.logdiff.analysis.replica.key.CatchUp;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.CatchUp;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
  * What becomes of a transaction that is open where the log of a replica ends that is behind, once

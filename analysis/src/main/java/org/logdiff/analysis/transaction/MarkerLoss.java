@@ -1,6 +1,6 @@
 package org.logdiff.analysis.transaction;
 
-import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
 
 /**
  * An end marker that a replica lacks.

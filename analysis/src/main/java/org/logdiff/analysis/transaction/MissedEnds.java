@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
  * Finds the ends of a kind that a replica may have missed without a trace of their data on it.

@@ -2,7 +2,7 @@ package org.logdiff.analysis.transaction;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /** An array of ints in pages off the heap. Filled by one thread; may then be read by several. */
 final class PagedInts implements AutoCloseable {

@@ -3,8 +3,8 @@ package org.logdiff.analysis.transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.walk.MarkerReader;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.replica.walk.MarkerReader;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.SegmentCursor;
 

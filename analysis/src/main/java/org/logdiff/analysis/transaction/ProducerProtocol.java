@@ -2,7 +2,7 @@ package org.logdiff.analysis.transaction;
 
 import java.util.BitSet;
 import java.util.List;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 
 /**
  * At which epochs a producer's batches in one partition show transaction protocol 2, under which an

@@ -3,9 +3,9 @@ package org.logdiff.analysis.transaction;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.replica.Copying;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.evidence.replica.Copying;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 

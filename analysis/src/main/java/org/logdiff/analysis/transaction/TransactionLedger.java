@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.logdiff.analysis.replica.key.PagePool;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.Candidates;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
-import org.logdiff.analysis.replica.walk.WorkThreads;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.transaction.listing.Outcome;
 

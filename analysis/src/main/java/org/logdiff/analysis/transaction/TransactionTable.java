@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /**
  * Where each transaction of a ledger is, by number, and what is asked of it most: 23 bytes each, in

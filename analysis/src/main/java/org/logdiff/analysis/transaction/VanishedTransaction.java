@@ -1,7 +1,7 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.Optional;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * A transaction that was open when a replica was cut off, by its snapshot there, and of which no

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpacePlanner;

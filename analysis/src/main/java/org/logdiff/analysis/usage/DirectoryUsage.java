@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;

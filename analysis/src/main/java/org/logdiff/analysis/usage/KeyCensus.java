@@ -15,7 +15,7 @@ import org.logdiff.analysis.cleaner.PassListener;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.RecordCase;
 import org.logdiff.analysis.cleaner.SegmentTotals;
-import org.logdiff.analysis.replica.key.DecodedKey;
+import org.logdiff.analysis.evidence.replica.key.DecodedKey;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.usage.DirectoryUsage.Records;
 import org.logdiff.analysis.usage.DirectoryUsage.Weight;

@@ -10,13 +10,13 @@ import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
-import org.logdiff.analysis.config.ConfigOrigin;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigOrigin;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.witness.ConfigSetting;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.ConfigSetting;
-import org.logdiff.analysis.witness.TopicHistory;
 
 /**
  * Segments that a running broker should have deleted long ago. A broker checks retention 30 seconds

@@ -8,11 +8,11 @@ import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.config.TopicConfiguration.InForce;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.TopicConfiguration.InForce;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 

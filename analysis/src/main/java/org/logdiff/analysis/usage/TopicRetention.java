@@ -5,9 +5,9 @@ import static org.logdiff.analysis.plan.NeededFact.RECORDS_HAVE_EXPIRED;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.format.message.InternalTopic;
 
 /**

@@ -10,7 +10,7 @@ import org.logdiff.analysis.check.account.UploadHistory.Attempt;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.NotExamined;
 

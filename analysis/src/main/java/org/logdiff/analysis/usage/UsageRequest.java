@@ -3,9 +3,9 @@ package org.logdiff.analysis.usage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 
 /**
  * Whose disk to account for.

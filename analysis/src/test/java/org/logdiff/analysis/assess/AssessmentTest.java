@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.report.Premises;
 
 /** The answers by which the planners allow or guard a destructive step. */

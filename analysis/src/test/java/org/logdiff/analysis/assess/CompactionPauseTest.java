@@ -3,14 +3,15 @@ package org.logdiff.analysis.assess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.analysis.assess.CompactionPause.MAX_LAG;
-import static org.logdiff.analysis.assess.CompactionPause.MIN_LAG;
+import static org.logdiff.analysis.evidence.config.CompactionPause.MAX_LAG;
+import static org.logdiff.analysis.evidence.config.CompactionPause.MIN_LAG;
 
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 
 class CompactionPauseTest {
   @ParameterizedTest

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 

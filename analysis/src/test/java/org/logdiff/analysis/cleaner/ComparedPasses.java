@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.replica.LogDir;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.ReplicaOpener;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.replica.SmallFiles;
 import org.logdiff.analysis.model.RamDirectory;
-import org.logdiff.analysis.replica.LogDir;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.ReplicaOpener;
-import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
 

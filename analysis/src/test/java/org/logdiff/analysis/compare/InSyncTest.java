@@ -10,10 +10,10 @@ import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.ComparedHistory;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaWriter;
-import org.logdiff.analysis.witness.InternalLog;
 
 /** What a replica received while it was in sync cannot be what it lost. */
 class InSyncTest {

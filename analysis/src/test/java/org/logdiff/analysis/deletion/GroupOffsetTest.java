@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.witness.RecordPoint;
-import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.OffsetCommitRecord;
 

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.InternalLog;
+import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.InternalLog;
-import org.logdiff.analysis.witness.WrittenMetadata;
 import org.logdiff.format.layout.LogDirectory;
 
 /** Broker 1 has a directory of foo-0, which is assigned to broker 2. */

@@ -15,11 +15,11 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.InternalLog;
+import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.InternalLog;
-import org.logdiff.analysis.witness.WrittenMetadata;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 

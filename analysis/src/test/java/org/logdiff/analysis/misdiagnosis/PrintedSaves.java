@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.bulk.MemoryScratch;
+import org.logdiff.analysis.evidence.bulk.MemoryScratch;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Plan;

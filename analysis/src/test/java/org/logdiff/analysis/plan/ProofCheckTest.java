@@ -20,11 +20,11 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.ClusterIsrs;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.StatedPartition;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.InvalidConfigException;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.InvalidConfigException;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.format.TopicPartition;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.StatedPartition;
-import org.logdiff.analysis.replica.BrokerCopy.Reason;
+import org.logdiff.analysis.evidence.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.samples.Effort;

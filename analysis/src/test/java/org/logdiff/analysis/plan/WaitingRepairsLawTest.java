@@ -11,9 +11,9 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.evidence.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.samples.Effort;
 

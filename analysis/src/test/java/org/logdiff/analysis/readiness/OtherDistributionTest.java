@@ -14,10 +14,10 @@ import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.witness.InternalLog;
-import org.logdiff.analysis.witness.WrittenMetadata;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.witness.InternalLog;
+import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.format.disk.EvidenceView;
 
 /** A node whose metadata has a feature and a type of record that Apache Kafka lacks. */

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.replica.key.ClientHashes;
+import org.logdiff.analysis.evidence.replica.key.ClientHashes;
 import org.logdiff.format.Bytes;
 
 class AddedPartitionsTest {

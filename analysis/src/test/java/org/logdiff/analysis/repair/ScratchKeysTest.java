@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.bulk.MemoryScratch;
+import org.logdiff.analysis.evidence.bulk.MemoryScratch;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 

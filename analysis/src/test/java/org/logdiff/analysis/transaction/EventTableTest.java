@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.replica.key.PagePool;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 /** What is packed, and made anew when asked for, must be what was put in. */
 class EventTableTest {

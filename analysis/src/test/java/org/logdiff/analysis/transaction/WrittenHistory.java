@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.key.PagePool;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.index.AbortedTxn;
 

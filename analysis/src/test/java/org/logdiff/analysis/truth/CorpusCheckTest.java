@@ -16,7 +16,7 @@ import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.report.Finding;
 
 /** Every case of the corpus, each broker by itself: lost markers show, and nothing else. */

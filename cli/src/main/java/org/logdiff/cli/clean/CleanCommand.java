@@ -19,7 +19,7 @@ import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.table.TableRequest;
-import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.evidence.replica.intake.Intake;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;

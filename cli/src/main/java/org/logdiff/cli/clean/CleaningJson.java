@@ -12,7 +12,7 @@ import org.logdiff.analysis.cleaner.OffsetPlace;
 import org.logdiff.analysis.cleaner.PassListener.BatchDecision;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.SegmentTotals;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.HeaderJson;
 import org.logdiff.cli.output.json.Names;

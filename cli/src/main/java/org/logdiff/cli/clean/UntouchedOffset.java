@@ -2,7 +2,7 @@ package org.logdiff.cli.clean;
 
 import org.logdiff.analysis.cleaner.CleaningRange;
 import org.logdiff.analysis.cleaner.Explanation;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /** Why no pass comes to an offset now, in words. */
 final class UntouchedOffset {

@@ -17,7 +17,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.collect.ArchiveSink;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.logdiff.analysis.collect.CollectReport;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
-import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.rescue.SaveReport;
 import org.logdiff.analysis.rescue.SavedTransaction;

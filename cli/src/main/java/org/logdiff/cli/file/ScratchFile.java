@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.logdiff.analysis.bulk.LossOptions;
-import org.logdiff.analysis.bulk.MemoryScratch;
-import org.logdiff.analysis.bulk.Scratch;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
+import org.logdiff.analysis.evidence.bulk.MemoryScratch;
+import org.logdiff.analysis.evidence.bulk.Scratch;
 
 /**
  * Scratch space in a temporary file that only this process can reach: the file is for its owner

@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.ClusterComparison;
-import org.logdiff.analysis.replica.intake.PlaceFinder;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.intake.PlaceFinder;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 

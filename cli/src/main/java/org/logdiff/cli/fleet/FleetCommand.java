@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.walk.WorkThreads;
+import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;

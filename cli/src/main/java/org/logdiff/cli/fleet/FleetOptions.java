@@ -1,8 +1,8 @@
 package org.logdiff.cli.fleet;
 
 import java.util.function.Consumer;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.PartitionOptions;

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.intake.PlaceFinder;
+import org.logdiff.analysis.evidence.replica.intake.PlaceFinder;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.mac.MacFiles;

@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 
 /**
  * What decides the rows, beside the evidence.

@@ -18,7 +18,7 @@ import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyForm;
 import org.logdiff.analysis.deletion.KeyInquiry;
 import org.logdiff.analysis.deletion.StoredKey;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.key.cause.Answer;

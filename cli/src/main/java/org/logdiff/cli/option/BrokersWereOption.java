@@ -1,7 +1,7 @@
 package org.logdiff.cli.option;
 
 import java.util.Optional;
-import org.logdiff.analysis.replica.StatedBrokers;
+import org.logdiff.analysis.evidence.replica.StatedBrokers;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;

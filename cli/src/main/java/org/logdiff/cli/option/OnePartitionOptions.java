@@ -2,7 +2,7 @@ package org.logdiff.cli.option;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

@@ -1,8 +1,8 @@
 package org.logdiff.cli.risk;
 
 import java.util.List;
-import org.logdiff.analysis.fetched.ObservedAbsence;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Result;

@@ -15,7 +15,7 @@ import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;

@@ -3,8 +3,8 @@ package org.logdiff.cli.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.replica.request.NearestNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.NearestNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -2,7 +2,7 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.evidence.replica.Unreadable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.Signals;
-import org.logdiff.analysis.replica.request.NearestNames;
+import org.logdiff.analysis.evidence.replica.request.NearestNames;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import org.logdiff.cli.file.EvidenceGuard;

@@ -19,7 +19,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.bulk.LossOptions;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.repair.AnswerStore;

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.usage.UsageReport;
 import org.logdiff.analysis.usage.UsageReport.Topic;
 import org.logdiff.cli.output.monitoring.Metrics;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.usage.DirectoryUsage;
 import org.logdiff.analysis.usage.UsageReport;
 import org.logdiff.analysis.usage.UsageReport.Reason;

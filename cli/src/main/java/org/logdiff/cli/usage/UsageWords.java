@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.usage.DirectoryUsage;

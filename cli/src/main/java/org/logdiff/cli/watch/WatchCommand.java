@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jline.utils.Signals;
-import org.logdiff.analysis.replica.Unreadable;
+import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.ScheduleOptions;

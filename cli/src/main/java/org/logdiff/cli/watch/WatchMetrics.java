@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.monitoring.Metrics;

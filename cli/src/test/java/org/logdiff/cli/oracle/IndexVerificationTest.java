@@ -32,7 +32,7 @@ import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.format.batch.SegmentScanner;
 import org.logdiff.format.batch.Span;
 import org.logdiff.format.disk.ReadOnlyFile;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;

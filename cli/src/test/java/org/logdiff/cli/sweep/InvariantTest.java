@@ -27,7 +27,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Sample;

@@ -2,7 +2,7 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 
 /**
  * A time in which no run observed a partition, and which is long enough for a replica to leave the

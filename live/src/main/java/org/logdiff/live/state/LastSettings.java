@@ -2,9 +2,9 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.fetched.ObservedAbsence;
-import org.logdiff.analysis.fetched.ObservedHistory;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
+import org.logdiff.analysis.evidence.fetched.ObservedHistory;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 
 /**
  * The settings that a topic had before the client lost DescribeConfigs. The warnings and the

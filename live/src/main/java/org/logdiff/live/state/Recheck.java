@@ -2,9 +2,9 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.fetched.ObservedAbsence;
-import org.logdiff.analysis.fetched.ObservedHistory;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
+import org.logdiff.analysis.evidence.fetched.ObservedHistory;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 
 /**
  * What has happened to a partition since all its replicas were last read, so that its verdict no

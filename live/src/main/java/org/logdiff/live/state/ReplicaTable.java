@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.StateSummary.Remembered;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.logdiff.analysis.fetched.ObservedHistory;
+import org.logdiff.analysis.evidence.fetched.ObservedHistory;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;

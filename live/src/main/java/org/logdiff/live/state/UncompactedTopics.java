@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
 import org.logdiff.live.Observation.TopicSettings;

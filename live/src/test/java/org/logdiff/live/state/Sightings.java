@@ -2,7 +2,7 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
 

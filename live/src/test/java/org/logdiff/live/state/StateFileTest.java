@@ -26,8 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.fetched.ObservedHistory;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedHistory;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 

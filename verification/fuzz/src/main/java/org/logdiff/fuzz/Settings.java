@@ -4,8 +4,8 @@ import static org.logdiff.fuzz.Laws.require;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.InvalidConfigException;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.InvalidConfigException;
 
 /** The input is a file of settings, and an argument of {@code --config}. A refusal says why. */
 public final class Settings {

@@ -16,14 +16,14 @@ import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.replica.slim.SpanMap;
 import org.logdiff.analysis.readiness.MetadataVersions;
 import org.logdiff.analysis.readiness.StartRequest;
 import org.logdiff.analysis.readiness.Starts;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.replica.select.PartitionSelection;
-import org.logdiff.analysis.replica.slim.SlimCopy;
-import org.logdiff.analysis.replica.slim.SpanMap;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

@@ -3,10 +3,10 @@ package org.logdiff.analysis.check.account;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.NotExamined;
 
 /**

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.invariant.LogWitnesses;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 

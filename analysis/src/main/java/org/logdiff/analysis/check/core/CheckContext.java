@@ -3,7 +3,7 @@ package org.logdiff.analysis.check.core;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * What findings about one replica, or one log dir, speak of.

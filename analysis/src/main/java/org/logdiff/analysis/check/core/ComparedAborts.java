@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.check.core.TransactionIndexCheck.Abort;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.transaction.EventTable;
 import org.logdiff.analysis.transaction.ProducerEvent;
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.assess.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;

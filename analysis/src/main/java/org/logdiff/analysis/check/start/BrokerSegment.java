@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.start.BrokerBatches.Batch;
 import org.logdiff.analysis.cleaner.CleanerProfile;
-import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.evidence.replica.LogEnd;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.evidence.replica.PartitionCopy;
+import org.logdiff.analysis.evidence.replica.intake.SameNode;
 import org.logdiff.analysis.invariant.LinkedFiles;
-import org.logdiff.analysis.replica.PartitionCopy;
-import org.logdiff.analysis.replica.intake.SameNode;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 

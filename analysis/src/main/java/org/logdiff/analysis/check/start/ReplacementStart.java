@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.CleanerProfile;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.disk.EvidenceView;
 

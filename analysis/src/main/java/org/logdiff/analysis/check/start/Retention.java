@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.layout.LogFileName;
 

@@ -19,10 +19,10 @@ import org.logdiff.analysis.cleaner.LogState;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.ProducerStates;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.format.batch.SegmentCursor;
 

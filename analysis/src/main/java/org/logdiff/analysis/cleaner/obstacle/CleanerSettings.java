@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.logdiff.analysis.cleaner.CleaningRange;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigOrigin;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigOrigin;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 
 /**
  * The broker's settings that stop or delay the cleaner for all its partitions. Source: {@code

@@ -3,12 +3,12 @@ package org.logdiff.analysis.cleaner.obstacle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import org.logdiff.analysis.assess.UtcTime;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /** Sizes, times and settings as they stand in a sentence. */
 public final class Figures {

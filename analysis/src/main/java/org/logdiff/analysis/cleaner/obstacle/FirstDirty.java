@@ -1,6 +1,6 @@
 package org.logdiff.analysis.cleaner.obstacle;
 
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /** Where the cleaner's next pass begins to map keys. */
 public final class FirstDirty {

@@ -2,9 +2,9 @@ package org.logdiff.analysis.cleaner.obstacle;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
-import org.logdiff.analysis.replica.TailCase;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
+import org.logdiff.analysis.evidence.replica.TailCase;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.privacy.Shown;

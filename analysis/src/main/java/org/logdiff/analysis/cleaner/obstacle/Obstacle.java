@@ -3,7 +3,7 @@ package org.logdiff.analysis.cleaner.obstacle;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
-import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /**
  * Why bytes are still on the disk.

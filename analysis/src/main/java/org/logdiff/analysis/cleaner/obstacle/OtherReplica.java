@@ -3,7 +3,7 @@ package org.logdiff.analysis.cleaner.obstacle;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 
 /**
  * What a check of retention deletes. Source: {@code UnifiedLog.deleteOldSegments}, Kafka 4.4.0.

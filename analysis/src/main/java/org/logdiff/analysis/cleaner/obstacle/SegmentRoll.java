@@ -2,9 +2,9 @@ package org.logdiff.analysis.cleaner.obstacle;
 
 import java.util.OptionalLong;
 import org.logdiff.analysis.assess.UtcTime;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 
 /**
  * When the active segment is closed: only by a write, and by the timestamps of the records, not by

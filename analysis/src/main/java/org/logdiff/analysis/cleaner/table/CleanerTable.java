@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.logdiff.analysis.cleaner.fate.RecordType;
 import org.logdiff.analysis.cleaner.fate.Ruling;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 

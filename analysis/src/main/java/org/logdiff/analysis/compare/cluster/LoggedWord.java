@@ -12,9 +12,9 @@ import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Presence;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.witness.Absence;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.witness.Absence;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * What the metadata says of a partition, with what the brokers' text logs add about earlier times.

@@ -10,13 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.Leadership;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.witness.Absence;
+import org.logdiff.analysis.evidence.witness.ConfigSetting;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.PartitionHistory;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.analysis.report.Exhibit;
-import org.logdiff.analysis.witness.Absence;
-import org.logdiff.analysis.witness.ConfigSetting;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.PartitionHistory;
-import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 
 /** What {@code __cluster_metadata} says of one partition. */
@@ -169,7 +169,7 @@ final class MetadataWord implements ClusterWord {
   }
 
   /** Whether the node had no replica before: it was added, or the partition was made without it. */
-  private boolean isNew(org.logdiff.analysis.witness.Absence absence) {
+  private boolean isNew(org.logdiff.analysis.evidence.witness.Absence absence) {
     List<PartitionEvent> events = partition.orElseThrow().events();
     int left = partition.orElseThrow().indexOf(absence.left());
     return left == 0
@@ -178,7 +178,7 @@ final class MetadataWord implements ClusterWord {
   }
 
   /** A snapshot only shows a node gone: it had left some time before. */
-  private String text(org.logdiff.analysis.witness.Absence absence) {
+  private String text(org.logdiff.analysis.evidence.witness.Absence absence) {
     Instant left = Instant.ofEpochMilli(absence.leftMs());
     String from =
         absence.isLeftBefore()
@@ -200,7 +200,7 @@ final class MetadataWord implements ClusterWord {
         + ", by the controller's clock";
   }
 
-  private static boolean hasOtherDisk(org.logdiff.analysis.witness.Absence absence) {
+  private static boolean hasOtherDisk(org.logdiff.analysis.evidence.witness.Absence absence) {
     Optional<KafkaUuid> before = absence.left().directoryOf(absence.nodeId());
     return before.isPresent()
         && absence

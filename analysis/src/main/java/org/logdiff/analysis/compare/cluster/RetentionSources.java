@@ -1,7 +1,7 @@
 package org.logdiff.analysis.compare.cluster;
 
 import static org.logdiff.analysis.compare.evidence.DeleteRetention.LONGEST_RESTART_MS;
-import static org.logdiff.analysis.config.ConfigKey.DELETE_RETENTION_MS;
+import static org.logdiff.analysis.evidence.config.ConfigKey.DELETE_RETENTION_MS;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +12,10 @@ import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.DeleteRetention.Period;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.compare.logged.LoggedRetention;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.plan.NeededFact.Source;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Works out a partition's delete.retention.ms over time, and the source of each value.

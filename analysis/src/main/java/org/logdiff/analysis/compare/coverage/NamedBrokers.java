@@ -5,11 +5,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.logdiff.analysis.config.OperatorStatement;
-import org.logdiff.analysis.config.OperatorStatement.Outage;
-import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.replica.request.RequestResolver;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement.Outage;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.RequestResolver;
 import org.logdiff.analysis.report.NotExamined;
 
 /**

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionHistory;
+import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionHistory;
-import org.logdiff.analysis.witness.copy.BrokerCopies;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 

@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
-import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 
 /**
  * Tries each {@link Cause} of a list on each difference, and keeps those that the evidence does not

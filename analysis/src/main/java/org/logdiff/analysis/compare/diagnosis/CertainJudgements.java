@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.KeyJudgement;
-import org.logdiff.analysis.replica.key.KeyState;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.key.KeyState;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**

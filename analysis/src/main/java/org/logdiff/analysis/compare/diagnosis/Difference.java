@@ -7,10 +7,10 @@ import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.KeyJudgement;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
  * A value that some replicas have, and that others lack although they cover its offset. The former

@@ -15,12 +15,12 @@ import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.RecordGaps;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.transaction.TransactionPart;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * What the metadata log and the files show of an unclean election after a value was written. The

@@ -9,8 +9,8 @@ import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.evidence.UnseenRecords;
-import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.MissedEnd;
 
 /**

@@ -3,8 +3,8 @@ package org.logdiff.analysis.compare.diagnosis;
 import java.util.List;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**

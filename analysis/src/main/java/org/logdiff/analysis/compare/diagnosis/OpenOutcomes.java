@@ -15,10 +15,10 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.evidence.Presence;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**

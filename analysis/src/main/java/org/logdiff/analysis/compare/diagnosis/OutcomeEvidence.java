@@ -13,7 +13,7 @@ import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.evidence.Presence;
 import org.logdiff.analysis.compare.evidence.UncontestedCommits;
-import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;

@@ -5,7 +5,7 @@ import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Basis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
-import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /** Both outcomes of one transaction, tried on its keys. */

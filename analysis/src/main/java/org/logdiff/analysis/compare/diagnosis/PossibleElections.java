@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 
 /**
  * The leader epochs that can have begun with an unclean election of one replica. An old topic has

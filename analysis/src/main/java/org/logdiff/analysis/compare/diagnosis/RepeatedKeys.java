@@ -3,9 +3,9 @@ package org.logdiff.analysis.compare.diagnosis;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.walk.Batches;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.walk.Batches;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

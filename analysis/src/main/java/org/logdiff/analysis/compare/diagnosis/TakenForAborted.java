@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionEnd;

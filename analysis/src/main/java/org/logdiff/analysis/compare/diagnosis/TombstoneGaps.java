@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.List;
 import org.logdiff.analysis.compare.scan.RecordGaps;
-import org.logdiff.analysis.replica.walk.Candidates;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** The gaps that are left for tombstones beside the places of lost end markers. */

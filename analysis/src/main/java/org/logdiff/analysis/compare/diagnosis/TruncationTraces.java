@@ -6,7 +6,7 @@ import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.Presence;
 import org.logdiff.analysis.compare.evidence.RollingRestart;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * The traces that an unrecorded unclean election leaves in the replicas' files. They only rank

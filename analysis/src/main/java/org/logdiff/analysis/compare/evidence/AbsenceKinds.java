@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.compare.logged.IsrBounds;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * Chooses the {@link AbsenceKind} of each absence in a list of ISR changes. An absence is given by

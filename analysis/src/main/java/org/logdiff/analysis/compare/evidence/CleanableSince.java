@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Relates times to offsets, by the clocks of brokers and controllers only: producers' clocks may be

@@ -6,9 +6,9 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
-import org.logdiff.analysis.config.DescribedPartition;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.config.DescribedPartition;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.TopicPartition;
 

@@ -2,9 +2,9 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.format.disk.DirectoryEntry;
 
 /**

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.logged.IsrBounds;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.transaction.TransactionLedger;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * The changes of a partition's ISR by the metadata log, with or without the brokers' text logs, and

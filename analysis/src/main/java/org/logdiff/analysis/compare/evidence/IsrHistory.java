@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * Which brokers can have missed one tombstone or marker, by the ISR changes in the metadata. It

@@ -5,14 +5,14 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.KeyHistories;
 import org.logdiff.analysis.compare.scan.KeyHistory;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /**
  * The suspicious keys, in groups for which the same evidence applies: they have the same {@link

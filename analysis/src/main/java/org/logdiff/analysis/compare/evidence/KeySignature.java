@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.List;
 import java.util.Objects;
-import org.logdiff.analysis.bulk.Block;
-import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.bulk.Block;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
 
 /**
  * Everything that the diagnosis can ask about a key, apart from its exact offsets. Keys with equal

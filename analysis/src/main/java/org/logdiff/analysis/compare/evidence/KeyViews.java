@@ -1,9 +1,9 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.util.List;
-import org.logdiff.analysis.replica.key.KeyState;
-import org.logdiff.analysis.replica.key.RecordViews;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.KeyState;
+import org.logdiff.analysis.evidence.replica.key.RecordViews;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.transaction.Outcomes;
 
 /**

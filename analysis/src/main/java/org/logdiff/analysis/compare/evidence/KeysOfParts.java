@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.bulk.LazyList;
-import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * Where a replica's log ended at its broker's last start. The metadata log has no offsets, but a

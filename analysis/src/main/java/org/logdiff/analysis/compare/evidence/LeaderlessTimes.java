@@ -15,7 +15,9 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.ByProducer;
+import org.logdiff.analysis.evidence.replica.ByProducer;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
@@ -24,8 +26,6 @@ import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
 
 /**
  * The places in a log at which the partition had no leader, or may have had none, and the

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.Conflicts;
 import org.logdiff.analysis.compare.scan.EpochEntries;
 import org.logdiff.analysis.compare.scan.Survey;
-import org.logdiff.analysis.config.OperatorStatement;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.LastStop;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.LastStop;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.format.TopicPartition;
 
 /**

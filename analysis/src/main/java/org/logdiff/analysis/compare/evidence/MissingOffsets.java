@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.compare.scan.Survey;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.ProducerEvent;
 
 /** The offsets at which a tombstone or a marker that a replica lacks can have been. */

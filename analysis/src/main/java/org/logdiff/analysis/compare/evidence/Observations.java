@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.logdiff.analysis.fetched.ObservedAbsence;
-import org.logdiff.analysis.fetched.ObservedHistory;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
+import org.logdiff.analysis.evidence.fetched.ObservedHistory;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 
 /**
  * What earlier runs saw of a partition's leaders and ISR, as evidence. It only ever rules causes

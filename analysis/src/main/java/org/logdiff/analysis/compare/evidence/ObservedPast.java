@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 
 /**
  * Which brokers can lack something, by a series of observations of the ISR

@@ -2,7 +2,7 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** Offsets as they stand in sentences. */

@@ -15,7 +15,7 @@ import org.logdiff.analysis.compare.logged.LoggedAbsences;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.compare.scan.Survey;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionLedger;
 

@@ -12,7 +12,7 @@ import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspects;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.VanishedTransaction;
 
 /**

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.logdiff.analysis.compare.logged.LoggedAbsences;
 import org.logdiff.analysis.compare.scan.RecordGaps;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.transaction.TransactionLedger;
 
 /**

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
  * Whether the replicas' last stops look like a rolling restart. Every cluster has those, and each

@@ -3,7 +3,7 @@ package org.logdiff.analysis.compare.evidence;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.format.Bytes;
 

@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.CoordinatorWord;
@@ -19,8 +21,6 @@ import org.logdiff.analysis.transaction.DataRange;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.leaderless.BatchesAround;
-import org.logdiff.analysis.witness.alignment.AlignmentBudget;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * The coordinator's word. Where that proves nothing by the producer epoch alone, the order of the

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.scan.KeyHistories;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.RecentAnswers;

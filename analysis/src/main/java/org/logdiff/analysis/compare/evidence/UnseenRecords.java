@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.RecordGaps;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;

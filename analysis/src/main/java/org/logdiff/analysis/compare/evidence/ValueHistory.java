@@ -3,7 +3,7 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * What happened to the replicas after a value was written. An application can set the value's

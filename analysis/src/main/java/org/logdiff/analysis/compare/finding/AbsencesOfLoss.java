@@ -22,15 +22,15 @@ import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Adds to a finding the absences in which its replica can have missed what it lacks. Offsets and

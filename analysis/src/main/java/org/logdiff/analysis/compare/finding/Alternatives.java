@@ -15,7 +15,7 @@ import org.logdiff.analysis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.compare.diagnosis.cause.MissedTombstone;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;

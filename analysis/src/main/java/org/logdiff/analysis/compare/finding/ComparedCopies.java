@@ -6,10 +6,10 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
-import org.logdiff.analysis.replica.BrokerCopy;
-import org.logdiff.analysis.replica.Copying;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.replica.Copying;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.format.TopicPartition;
 
 /** Gives {@link CopyDoubts} the outages and the ISR that a comparison knows. */

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.util.List;
-import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
 import org.logdiff.analysis.report.NotExamined;
 
 /** Says that a list of candidates was cut, so that nobody takes its last ranges for gaps. */

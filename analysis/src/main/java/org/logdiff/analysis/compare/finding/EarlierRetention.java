@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.Batches;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.Batches;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**

@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
@@ -23,7 +22,8 @@ import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
-import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
 import org.logdiff.analysis.report.FindingGroup;
 
 /**

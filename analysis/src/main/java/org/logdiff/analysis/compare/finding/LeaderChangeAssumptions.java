@@ -6,7 +6,7 @@ import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.TransactionUse;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.report.Finding;
 
 /**

@@ -13,11 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Fingerprint;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.finding.Fingerprint;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -37,7 +38,6 @@ import org.logdiff.analysis.transaction.health.OpenDataNotes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
 
 /**
  * A transaction that holds up the consumers of all replicas alike, and does not end by itself or

@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.brokerlog.BrokerLogs;
-import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -22,7 +23,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 
 /** The elections that may have lost committed records, and after which the logs agree again. */

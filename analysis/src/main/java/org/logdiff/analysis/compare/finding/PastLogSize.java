@@ -1,8 +1,8 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.Batches;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.Batches;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**

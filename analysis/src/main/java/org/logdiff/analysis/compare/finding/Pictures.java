@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 

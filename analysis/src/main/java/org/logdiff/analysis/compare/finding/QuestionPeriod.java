@@ -8,11 +8,11 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.disk.DirectoryEntry;
 
 /**

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** What the topic's present retention says about the records below a replica's log start. */

@@ -3,7 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;

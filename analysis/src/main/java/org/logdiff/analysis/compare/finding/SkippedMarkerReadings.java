@@ -8,7 +8,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.diagnosis.cause.MissedMarkerWords;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.transaction.ProducerEvent;

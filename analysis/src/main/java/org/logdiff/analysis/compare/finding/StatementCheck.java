@@ -15,7 +15,7 @@ import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;

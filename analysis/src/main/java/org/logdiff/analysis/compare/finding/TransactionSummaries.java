@@ -17,7 +17,7 @@ import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.TouchedTransaction;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.compare.impact.GroupRecordType.GroupType;
 import org.logdiff.analysis.compare.impact.GroupRecordType.Part;
-import org.logdiff.analysis.replica.key.DecodedKey;
+import org.logdiff.analysis.evidence.replica.key.DecodedKey;
 import org.logdiff.analysis.report.NamedText.Name;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;

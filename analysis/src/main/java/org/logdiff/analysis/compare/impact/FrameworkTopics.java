@@ -12,7 +12,7 @@ import org.logdiff.analysis.assess.Application.Framework;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.privacy.Shown;
 

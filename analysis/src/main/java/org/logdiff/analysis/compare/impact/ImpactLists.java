@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import org.logdiff.analysis.assess.CitedFindings;
-import org.logdiff.analysis.bulk.Block;
-import org.logdiff.analysis.bulk.LazyList;
-import org.logdiff.analysis.bulk.ListWriter;
-import org.logdiff.analysis.bulk.Scratch;
+import org.logdiff.analysis.evidence.bulk.Block;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.ListWriter;
+import org.logdiff.analysis.evidence.bulk.Scratch;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 

@@ -12,19 +12,19 @@ import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.bulk.LazyList;
-import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.Scratch;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Trust;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.message.InternalTopic;
 
 /** Adds to a partition's draft what its losses mean (docs/reference/internal-topics.md). */

@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.impact;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.batch.RecordCursor;

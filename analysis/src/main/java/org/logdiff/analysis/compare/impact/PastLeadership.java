@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact.Leadership;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /** Decides whether a replica has been the leader since it has had a loss. */
 final class PastLeadership {

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.Downstream.Rewritten;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyIndex;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyIndex;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Impact.Leadership;
 import org.logdiff.analysis.report.KeyEvidence;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

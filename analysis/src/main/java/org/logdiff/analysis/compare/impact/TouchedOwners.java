@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.logdiff.analysis.assess.FurtherKeys;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NamedText.Name;
 import org.logdiff.analysis.report.OffsetRange;

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.compare.job;
 
 import java.util.concurrent.Semaphore;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /**
  * Threads and memory that partitions share which are compared side by side. A large partition gets

@@ -3,9 +3,9 @@ package org.logdiff.analysis.compare.job;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.witness.coverage.StateQuestions;
 import org.logdiff.format.TopicPartition;
 
 /**

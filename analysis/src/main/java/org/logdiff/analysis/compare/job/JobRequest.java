@@ -1,9 +1,9 @@
 package org.logdiff.analysis.compare.job;
 
 import java.util.List;
-import org.logdiff.analysis.bulk.LossOptions;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
 
 /** What of a {@code ComparisonRequest} bears on each partition; the components are told there. */
 public record JobRequest(

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.compare.cluster.Witnesses;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.format.message.InternalTopic;
 
 /**

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /** What is to be done with each partition while its replicas are still open. */
 public interface Sequel {

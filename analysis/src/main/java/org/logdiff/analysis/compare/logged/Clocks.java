@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * Sets the brokers' clocks by each other: two brokers log the same change of a partition at about

@@ -14,10 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.brokerlog.LinePattern;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.RecordPoint;
+import org.logdiff.analysis.evidence.brokerlog.LinePattern;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
 
 /**
  * The partition's ISRs twice: as the lines prove them, and as bad as the gaps in the lines allow.

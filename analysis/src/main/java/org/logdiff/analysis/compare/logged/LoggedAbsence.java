@@ -3,8 +3,8 @@ package org.logdiff.analysis.compare.logged;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.brokerlog.LogTime;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogTime;
 
 /**
  * A time out of the ISR that the logs show.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.brokerlog.LinePattern;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.brokerlog.LinePattern;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * Which leader elections the lines show to be clean or unclean.

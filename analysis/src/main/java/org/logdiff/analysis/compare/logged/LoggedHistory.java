@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.UtcTime;
-import org.logdiff.analysis.brokerlog.BrokerLogs;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 
 /**

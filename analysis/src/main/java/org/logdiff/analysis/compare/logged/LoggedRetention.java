@@ -8,9 +8,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.logdiff.analysis.brokerlog.LinePattern;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.brokerlog.LogMessage;
+import org.logdiff.analysis.evidence.brokerlog.LinePattern;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogMessage;
 
 /** The delete.retention.ms of a topic or of brokers over time, by the lines that show settings. */
 public final class LoggedRetention {

@@ -7,10 +7,10 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.brokerlog.LinePattern;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.brokerlog.LogMessage;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.brokerlog.LinePattern;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogMessage;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * A partition in one partition epoch, put together from all lines about that epoch. A field is null

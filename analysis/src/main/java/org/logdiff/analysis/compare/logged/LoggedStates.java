@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import org.logdiff.analysis.brokerlog.LinePattern;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.brokerlog.LinePattern;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /**
  * Sorts the lines of all brokers into the partition's states, by epochs alone.

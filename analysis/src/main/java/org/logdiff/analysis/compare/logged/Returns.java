@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.logdiff.analysis.brokerlog.LinePattern;
-import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LinePattern;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
 
 /** Where a follower's log ended when its broker started, or was given the replica. */
 final class Returns {

@@ -2,9 +2,9 @@ package org.logdiff.analysis.compare.outline;
 
 import java.util.Arrays;
 import java.util.List;
-import org.logdiff.analysis.replica.walk.Alignment;
-import org.logdiff.analysis.replica.walk.QuietScan;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.replica.walk.Alignment;
+import org.logdiff.analysis.evidence.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionOutline.Cell;
 import org.logdiff.analysis.transaction.ProducerEvents;

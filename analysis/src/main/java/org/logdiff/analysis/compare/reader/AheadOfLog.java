@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Fingerprint;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
-import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.evidence.witness.GroupPosition;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -20,8 +22,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TouchedTransactions;
-import org.logdiff.analysis.witness.GroupPosition;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Committed offsets of records that the log does not have: it was truncated below what consumers

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 
 /** The brokers that may have served a fault before a replica copied it from them. */
 final class CopySources {

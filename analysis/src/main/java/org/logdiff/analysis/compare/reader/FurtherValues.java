@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.assess.FurtherKeys;
-import org.logdiff.analysis.bulk.LazyList;
-import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.witness.GroupPosition;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
-import org.logdiff.analysis.witness.GroupPosition;
 
 /**
  * The wrong values or transactions that one finding is the example of, and how each consumer group

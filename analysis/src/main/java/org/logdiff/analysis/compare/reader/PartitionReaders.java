@@ -20,18 +20,18 @@ import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.witness.GroupPosition;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.witness.GroupPosition;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Follows the groups of one partition. Keeps each group's last position and its gravest passage of

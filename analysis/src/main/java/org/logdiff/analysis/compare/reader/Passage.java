@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import org.logdiff.analysis.assess.FollowerReads;
+import org.logdiff.analysis.evidence.witness.GroupPosition;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding.Standing;
-import org.logdiff.analysis.witness.GroupPosition;
 
 /**
  * A group's step across wrong records, and what it shows (docs/internals/semantics.md, "Who has

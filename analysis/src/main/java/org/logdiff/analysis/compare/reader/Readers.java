@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.GroupLogs;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.group.GroupPlacement;
 import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.GroupLogs;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Adds the groups to the partitions of a run, with one pass over their logs. */

@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.evidence.witness.GroupPosition;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.GroupPosition;
 
 /**
  * A group that had not reached a lost tombstone when the leader compacted it away. It keeps the

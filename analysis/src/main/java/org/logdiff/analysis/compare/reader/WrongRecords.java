@@ -7,6 +7,7 @@ import java.util.Set;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -14,7 +15,6 @@ import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * The records that consumers get wrongly, or do not get, because of one finding.

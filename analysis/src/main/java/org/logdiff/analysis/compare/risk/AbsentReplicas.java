@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.BrokerId;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.replica.BrokerId;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.PartitionRisk.AbsentReplica;
 
 /**

@@ -2,9 +2,9 @@ package org.logdiff.analysis.compare.risk;
 
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Fingerprint;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;

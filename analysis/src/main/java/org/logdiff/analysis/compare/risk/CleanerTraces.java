@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.cleaner.obstacle.SegmentTimes;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * What the batches show of each replica's cleaner: how old its segments are, and tombstones below

@@ -3,10 +3,10 @@ package org.logdiff.analysis.compare.risk;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.cleaner.obstacle.FirstDirty;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 

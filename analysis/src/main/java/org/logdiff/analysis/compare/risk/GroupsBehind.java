@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchWalk;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchWalk;
+import org.logdiff.analysis.evidence.witness.group.CommittedOffsets.Commit;
 import org.logdiff.analysis.report.UnreadTombstones;
-import org.logdiff.analysis.witness.group.CommittedOffsets.Commit;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.transaction.MarkerCatchUp;
 import org.logdiff.analysis.transaction.Outcomes;

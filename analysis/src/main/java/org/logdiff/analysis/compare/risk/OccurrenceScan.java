@@ -2,13 +2,13 @@ package org.logdiff.analysis.compare.risk;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyOccurrences;
-import org.logdiff.analysis.replica.key.KeyTable;
-import org.logdiff.analysis.replica.walk.Alignment;
-import org.logdiff.analysis.replica.walk.QuietScan;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyOccurrences;
+import org.logdiff.analysis.evidence.replica.key.KeyTable;
+import org.logdiff.analysis.evidence.replica.walk.Alignment;
+import org.logdiff.analysis.evidence.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

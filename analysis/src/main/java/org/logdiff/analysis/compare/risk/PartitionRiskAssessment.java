@@ -24,16 +24,17 @@ import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.UnknownEvidence;
-import org.logdiff.analysis.replica.key.HashRange;
-import org.logdiff.analysis.replica.key.KeyTable;
-import org.logdiff.analysis.replica.key.PagePool;
-import org.logdiff.analysis.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.UnknownEvidence;
+import org.logdiff.analysis.evidence.replica.key.HashRange;
+import org.logdiff.analysis.evidence.replica.key.KeyTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -45,7 +46,6 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
-import org.logdiff.analysis.witness.group.CommittedOffsets;
 
 /**
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and

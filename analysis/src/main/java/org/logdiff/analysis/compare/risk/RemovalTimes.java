@@ -3,8 +3,8 @@ package org.logdiff.analysis.compare.risk;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
 
 /**
  * When at the earliest a replica's cleaner can remove what it has: what is stamped, with the first

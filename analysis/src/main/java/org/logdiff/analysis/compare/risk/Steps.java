@@ -3,7 +3,7 @@ package org.logdiff.analysis.compare.risk;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /** Names the passes over a partition, for those who watch. */
 final class Steps {

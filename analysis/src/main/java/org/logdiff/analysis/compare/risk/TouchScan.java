@@ -1,13 +1,13 @@
 package org.logdiff.analysis.compare.risk;
 
 import java.util.List;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyTable;
-import org.logdiff.analysis.replica.key.KeyUpdates;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.Alignment;
-import org.logdiff.analysis.replica.walk.QuietScan;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyTable;
+import org.logdiff.analysis.evidence.replica.key.KeyUpdates;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.Alignment;
+import org.logdiff.analysis.evidence.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.cleaner.obstacle.FirstDirty;
 import org.logdiff.analysis.compare.ExaminedPartition;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Step;
 

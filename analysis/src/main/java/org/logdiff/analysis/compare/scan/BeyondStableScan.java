@@ -1,8 +1,8 @@
 package org.logdiff.analysis.compare.scan;
 
-import org.logdiff.analysis.replica.walk.Alignment;
-import org.logdiff.analysis.replica.walk.QuietScan;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.replica.walk.Alignment;
+import org.logdiff.analysis.evidence.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.format.batch.SegmentCursor;
 

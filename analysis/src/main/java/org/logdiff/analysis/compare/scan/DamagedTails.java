@@ -6,9 +6,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.TailCase;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.TailCase;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** The damage with which replicas' logs end, and what it is. */

@@ -1,11 +1,11 @@
 package org.logdiff.analysis.compare.scan;
 
 import java.util.List;
-import org.logdiff.analysis.bulk.LazyList;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyNotes;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.key.KeyNotes;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.analysis.transaction.AbortIndex;
 import org.logdiff.format.batch.SegmentCursor;
 

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.compare.scan;
 
 import java.io.IOException;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 
 /**
  * Holds a replica's {@code leader-epoch-checkpoint} against its own batches. No checksum covers

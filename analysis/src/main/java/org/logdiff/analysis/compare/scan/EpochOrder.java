@@ -3,7 +3,7 @@ package org.logdiff.analysis.compare.scan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.key.KeyBytes;
-import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.KeyBytes;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 

@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.scan;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.format.Bytes;
 
 /** The records of one key under suspicion, on all replicas, by offset. */

@@ -1,12 +1,12 @@
 package org.logdiff.analysis.compare.scan;
 
 import java.util.Map;
-import org.logdiff.analysis.replica.key.KeyFilter;
-import org.logdiff.analysis.replica.key.KeyNotes;
-import org.logdiff.analysis.replica.key.NoteWriter;
-import org.logdiff.analysis.replica.walk.Alignment;
-import org.logdiff.analysis.replica.walk.QuietScan;
-import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.evidence.replica.key.KeyFilter;
+import org.logdiff.analysis.evidence.replica.key.KeyNotes;
+import org.logdiff.analysis.evidence.replica.key.NoteWriter;
+import org.logdiff.analysis.evidence.replica.walk.Alignment;
+import org.logdiff.analysis.evidence.replica.walk.QuietScan;
+import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 
 /**
  * Notes the records of one chunk that the first pass has not decoded, because no replica lacks

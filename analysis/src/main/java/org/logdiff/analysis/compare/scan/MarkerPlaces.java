@@ -3,7 +3,7 @@ package org.logdiff.analysis.compare.scan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** Offsets of empty control batches that were met and not passed yet. A marker was there. */

@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.scan;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 
 /**
  * A log's last batch whose base offset has a flipped bit. No batch follows that it would overlap,

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.compare.scan;
 
 import java.util.List;
-import org.logdiff.analysis.replica.walk.Candidates;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyIndex;
-import org.logdiff.analysis.replica.key.KeyJudge;
-import org.logdiff.analysis.replica.key.KeyJudgement;
-import org.logdiff.analysis.replica.key.KeyState;
-import org.logdiff.analysis.replica.key.KeyTable;
-import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.PagePool;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyIndex;
+import org.logdiff.analysis.evidence.replica.key.KeyJudge;
+import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
+import org.logdiff.analysis.evidence.replica.key.KeyState;
+import org.logdiff.analysis.evidence.replica.key.KeyTable;
+import org.logdiff.analysis.evidence.replica.key.LongTable;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
  * The keys whose final states are not healthy at first sight, off the heap. After {@link #finish},

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.compare.scan;
 
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 /**
  * Where two batches of a cleaned log overlap, either base offset can be the damaged one. So the

@@ -8,7 +8,7 @@ import org.logdiff.analysis.assess.Silence;
 import org.logdiff.analysis.compare.evidence.CopiedRanges;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.transaction.EventTable;
 import org.logdiff.analysis.transaction.Outcomes.Outcome;
 import org.logdiff.analysis.transaction.ProducerEvent;

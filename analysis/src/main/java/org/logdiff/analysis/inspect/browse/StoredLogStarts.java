@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.EvidenceView;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.format.TopicPartition;
 

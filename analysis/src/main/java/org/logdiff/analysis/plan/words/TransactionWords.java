@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 
 /** The words for an abort or a commit by hand, and for the steps that must come before. */

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
@@ -16,7 +17,6 @@ import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.leaderless.RecentBatches;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * Describes an open transaction from the batches that a comparison has collected, which saves a

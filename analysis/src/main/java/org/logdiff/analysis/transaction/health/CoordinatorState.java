@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
 import org.logdiff.analysis.transaction.health.Coordinators.Ownership;
 import org.logdiff.analysis.transaction.health.OutlookJudge.Evidence;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.format.internal.TransactionStatus;
 
 /** What a producer's coordinator is doing about some open data, and what holds it up. */

@@ -2,10 +2,10 @@ package org.logdiff.analysis.transaction.health;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.Match;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
 
 /**
  * Recognises open data that begins before the transaction whose marker will end it. Its first

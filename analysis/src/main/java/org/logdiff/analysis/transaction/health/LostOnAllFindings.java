@@ -8,11 +8,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.Fingerprint;
 import org.logdiff.analysis.assess.LossDetail;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.finding.Exhibits;
-import org.logdiff.analysis.replica.finding.Fingerprint;
-import org.logdiff.analysis.replica.walk.ProducerKeys;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.finding.Exhibits;
+import org.logdiff.analysis.evidence.replica.walk.ProducerKeys;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -25,7 +26,6 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.format.Bytes;
 
 /**

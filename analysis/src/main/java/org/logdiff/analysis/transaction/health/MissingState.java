@@ -2,8 +2,8 @@ package org.logdiff.analysis.transaction.health;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 
 /**
  * Partitions of {@code __transaction_state} that may own a producer, and do not show its state as

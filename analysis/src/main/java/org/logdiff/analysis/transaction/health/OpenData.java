@@ -5,9 +5,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * What one replica's log shows of a transaction that is open at its end.

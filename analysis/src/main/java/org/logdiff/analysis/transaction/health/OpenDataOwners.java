@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LeaderChanges;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.Match;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
-import org.logdiff.analysis.witness.alignment.TransactionAlignment;
 import org.logdiff.format.TopicPartition;
 
 /**

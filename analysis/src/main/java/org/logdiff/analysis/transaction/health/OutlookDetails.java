@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
 import org.logdiff.analysis.transaction.health.CoordinatorState.Phase;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
@@ -13,7 +14,6 @@ import org.logdiff.analysis.transaction.health.OutlookJudge.End;
 import org.logdiff.analysis.transaction.health.OutlookJudge.Evidence;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.Testimony;
-import org.logdiff.analysis.witness.CoordinatorEntry;
 
 /** Adds the outcome, the times and the obstacles to the row that has decided. */
 final class OutlookDetails {

@@ -2,6 +2,10 @@ package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.CoordinatorState.Phase;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
@@ -11,10 +15,6 @@ import org.logdiff.analysis.transaction.health.OutlookJudge.Evidence;
 import org.logdiff.analysis.transaction.health.OutlookJudge.Recheck;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction.health;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.transaction.health;
 
-import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * How recent the copy of a replica is. No timestamp that a producer has set counts.

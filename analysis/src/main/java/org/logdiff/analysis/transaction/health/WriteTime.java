@@ -1,6 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 
 /**
  * When a data batch was appended. Its own timestamp is whatever its producer chose. The transaction

@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 
 /**
  * The last elements of a producer's sequence, packed into numbers. As objects, they would live just

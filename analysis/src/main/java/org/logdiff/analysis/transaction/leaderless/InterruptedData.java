@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * Transactional data of one producer epoch that was open when the leader changed, or that is open

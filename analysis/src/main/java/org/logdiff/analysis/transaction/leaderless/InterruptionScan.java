@@ -11,14 +11,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Marker;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**

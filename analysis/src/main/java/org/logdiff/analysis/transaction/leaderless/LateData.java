@@ -1,9 +1,9 @@
 package org.logdiff.analysis.transaction.leaderless;
 
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.Match;
 
 /**
  * The data arrived after its transaction's marker (KAFKA-12671). No broker takes such data from a

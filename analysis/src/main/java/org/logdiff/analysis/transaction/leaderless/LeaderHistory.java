@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.witness.BrokerEvent;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.invariant.LogWitnesses;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
-import org.logdiff.analysis.witness.BrokerEvent;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.alignment.LeaderChanges;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.UtcTime;
-import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
 
 /**
  * Why no replica has a marker.

@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.ByProducer;
+import org.logdiff.analysis.evidence.replica.ByProducer;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
+import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.TransactionCoordinatorLog;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.Match;
-import org.logdiff.analysis.witness.alignment.TransactionAlignment;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -2,12 +2,12 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.List;
 import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 
 /** The marker was written at an offset that is now missing, and these replicas have missed it. */
 final class MarkerCompactedAway implements OtherCause {

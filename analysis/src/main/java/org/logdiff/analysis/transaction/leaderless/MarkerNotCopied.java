@@ -3,14 +3,14 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.List;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.coverage.StateCoverage;
 
 /**
  * The marker lies beyond the end of these copies. A coordinator completes a transaction only when

@@ -3,8 +3,8 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * The latest batches of one producer, as a {@link TransactionAlignment} needs them. The memory does

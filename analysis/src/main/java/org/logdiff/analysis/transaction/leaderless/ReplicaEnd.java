@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.replica.LeaderEpochs;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**

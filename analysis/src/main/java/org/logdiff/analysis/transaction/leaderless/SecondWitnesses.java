@@ -8,14 +8,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.UtcTime;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.Rivals;
 import org.logdiff.analysis.transaction.CoordinatorWord.Neighbour;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.Match;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
-import org.logdiff.analysis.witness.alignment.Rivals;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -8,18 +8,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Marker;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
-import org.logdiff.analysis.witness.alignment.TransactionAlignment;
 
 /**
  * Finds the skipped markers of transactions whose data is compacted away or deleted. Compaction

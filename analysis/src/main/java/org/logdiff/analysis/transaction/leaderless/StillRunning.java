@@ -3,11 +3,11 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.Match;
 
 /** The transaction has survived the change of leader, and its marker is not due yet. */
 final class StillRunning implements OtherCause {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.Match;
 
 /**
  * The evidence about data that may be one transaction, and that no marker follows under the same

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.UtcTime;
-import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.privacy.Shown;
 
 /**

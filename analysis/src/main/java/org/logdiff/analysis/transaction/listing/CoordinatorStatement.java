@@ -1,8 +1,8 @@
 package org.logdiff.analysis.transaction.listing;
 
 import java.util.Optional;
-import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.CoordinatorOutcome;
 
 /**
  * What {@code __transaction_state} in the same log dirs says of a producer with an open

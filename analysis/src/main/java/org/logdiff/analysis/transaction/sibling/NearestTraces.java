@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.transaction.CoordinatorWord.Neighbour;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.transaction.health.LostMarker;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
 
 /**

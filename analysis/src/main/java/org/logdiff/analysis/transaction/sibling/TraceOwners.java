@@ -12,12 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.witness.alignment.AlignmentBudget;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
-import org.logdiff.analysis.witness.alignment.LeaderChanges;
-import org.logdiff.analysis.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
-import org.logdiff.analysis.witness.alignment.TransactionAlignment;
+import org.logdiff.analysis.evidence.witness.alignment.AlignmentBudget;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.format.TopicPartition;
 
 /**

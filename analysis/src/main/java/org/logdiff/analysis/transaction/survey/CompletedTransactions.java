@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.UtcTime;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.invariant.LogWitnesses;
-import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.transaction.health.Outlook;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * {@link Invariant#COMPLETED_TRANSACTIONS}. A replica that lacks the marker of a completed

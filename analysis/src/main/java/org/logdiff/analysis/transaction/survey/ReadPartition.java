@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.FollowerLag;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.OpenData;
@@ -19,7 +20,6 @@ import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /**
  * The given replicas of one partition, read.

@@ -2,7 +2,7 @@ package org.logdiff.analysis.transaction.survey;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /**

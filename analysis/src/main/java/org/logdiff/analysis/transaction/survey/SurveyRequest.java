@@ -3,8 +3,8 @@ package org.logdiff.analysis.transaction.survey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 
 /**

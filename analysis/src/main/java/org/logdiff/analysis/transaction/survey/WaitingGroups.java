@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.GroupLogs;
+import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
+import org.logdiff.analysis.evidence.witness.group.GroupPlacement;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.GroupLogs;
-import org.logdiff.analysis.witness.group.CommittedOffsets;
-import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Finds the consumer groups whose committed offsets do not lie beyond a last stable offset. */

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.cleaner.BrokerVersion;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.readiness.MetadataVersions;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.readiness.StartRequest;
 import org.logdiff.analysis.readiness.Starts;
-import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 

@@ -17,9 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.BrokerVersion;
-import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.model.RamDirectory;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.samples.Effort;
 

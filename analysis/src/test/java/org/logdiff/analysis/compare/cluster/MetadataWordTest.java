@@ -10,14 +10,14 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.Leadership;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.witness.ConfigSetting;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.PartitionHistory;
-import org.logdiff.analysis.witness.RecordPoint;
-import org.logdiff.analysis.witness.Sighting;
-import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.witness.ConfigSetting;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.PartitionHistory;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
+import org.logdiff.analysis.evidence.witness.Sighting;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 
 /** What is told of the metadata's word: no more than it says. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 
 class PossibleElectionsTest {
   /** The entries are in any order, as in a damaged checkpoint. */

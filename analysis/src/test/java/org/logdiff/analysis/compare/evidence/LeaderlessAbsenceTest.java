@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.replica.MetadataLogEnd;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.RecordPoint;
+import org.logdiff.analysis.evidence.replica.MetadataLogEnd;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
 
 /** A restart of the whole cluster is no outage of one broker. */
 class LeaderlessAbsenceTest {

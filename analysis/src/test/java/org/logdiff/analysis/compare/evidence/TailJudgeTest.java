@@ -24,7 +24,8 @@ import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaState;
@@ -34,7 +35,6 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.format.internal.MetadataBody;
 
 /**

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.ElectionForecast;
-import org.logdiff.analysis.replica.BrokerCopy;
-import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
+import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 
 /** Broker 1 leads alone up to offset 8, and broker 2 was killed and ends at offset 6. */
 class UncleanElectionAheadTest {

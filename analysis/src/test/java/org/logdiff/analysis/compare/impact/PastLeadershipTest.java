@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -15,8 +17,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact.Leadership;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.RecordPoint;
 
 class PastLeadershipTest {
   /**

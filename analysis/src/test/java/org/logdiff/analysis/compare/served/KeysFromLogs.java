@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.transaction.EventTable;
 import org.logdiff.analysis.transaction.EventsByProducer;
 

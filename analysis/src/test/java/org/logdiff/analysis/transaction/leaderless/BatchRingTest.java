@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 
 class BatchRingTest {
   @Test

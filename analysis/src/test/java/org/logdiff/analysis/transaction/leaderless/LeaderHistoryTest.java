@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.brokerlog.LogTime;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.brokerlog.LogTime;
+import org.logdiff.analysis.evidence.witness.BrokerEvent;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.witness.RecordPoint;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.BrokerEvent;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.RecordPoint;
 
 class LeaderHistoryTest {
   /** The ISR is below its minimum from 1,000 to 2,000 ms, and again from 3,000 ms on. */

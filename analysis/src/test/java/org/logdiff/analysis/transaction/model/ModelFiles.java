@@ -28,11 +28,11 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.coordinator.transaction.TransactionLog;
-import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.transaction.model.ModelLog.Batch;
 import org.logdiff.analysis.transaction.model.ModelLog.View;
-import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.format.internal.TransactionLogRecord;
 
 /** Writes what the model's brokers have at this moment, with Kafka's own classes. */

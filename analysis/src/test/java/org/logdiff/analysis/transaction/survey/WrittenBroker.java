@@ -28,7 +28,7 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.coordinator.transaction.TransactionLog;
-import org.logdiff.analysis.witness.InternalLog;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.internal.TransactionStatus;

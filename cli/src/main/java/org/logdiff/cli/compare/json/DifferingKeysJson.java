@@ -1,7 +1,7 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.key.KeyDisclosure;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;

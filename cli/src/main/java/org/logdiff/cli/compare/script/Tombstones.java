@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FurtherKeys;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.writer.Escaped;

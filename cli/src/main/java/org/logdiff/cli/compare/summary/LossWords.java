@@ -11,7 +11,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.replica.BrokerId;
+import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;

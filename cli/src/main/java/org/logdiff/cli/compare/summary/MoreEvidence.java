@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.MissedKinds;
-import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.TimelineEntry;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.ImpactRuns;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.words.PlanWords;

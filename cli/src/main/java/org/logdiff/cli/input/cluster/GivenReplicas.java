@@ -6,9 +6,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.replica.request.RequestResolver;
+import org.logdiff.analysis.evidence.replica.identity.IdentitiesOnDisk;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.RequestResolver;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 

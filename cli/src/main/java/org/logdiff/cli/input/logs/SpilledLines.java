@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.logdiff.analysis.brokerlog.BrokerLogs;
-import org.logdiff.analysis.brokerlog.LogTime;
+import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
+import org.logdiff.analysis.evidence.brokerlog.LogTime;
 
 /**
  * Keeps recognised lines in a temporary file once they exceed a small buffer. Each entry points at

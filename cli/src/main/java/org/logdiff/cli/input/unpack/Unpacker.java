@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.replica.intake.PlaceFinder;
+import org.logdiff.analysis.evidence.replica.intake.PlaceFinder;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.TopicFacts;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.group.CommittedOffsets;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.privacy.Shown;
 

@@ -7,7 +7,7 @@ import org.logdiff.analysis.cleaner.fate.Ruling;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
-import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.cli.output.text.Times;
 
 /** The sentences in the cells of the cleaners' table. */

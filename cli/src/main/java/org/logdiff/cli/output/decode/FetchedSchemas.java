@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;

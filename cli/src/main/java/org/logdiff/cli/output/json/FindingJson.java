@@ -7,7 +7,7 @@ import java.util.List;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.LossDetail;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;

@@ -13,7 +13,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.console.Utf8Writer;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.AskedEntries;

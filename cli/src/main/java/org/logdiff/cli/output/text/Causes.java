@@ -21,13 +21,13 @@ import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The findings of a run, by cause and the most urgent first. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.writer.Message;
 import org.logdiff.samples.Effort;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 
 class RepeatedValueTest {
   record Repeated(@JsonSerialize(using = RepeatedValue.class) Object part) {}

@@ -1,11 +1,11 @@
 package org.logdiff.benchmark.loops;
 
 import java.util.concurrent.TimeUnit;
-import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyState;
-import org.logdiff.analysis.replica.key.KeyTable;
-import org.logdiff.analysis.replica.key.KeyUpdates;
-import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.KeyState;
+import org.logdiff.analysis.evidence.replica.key.KeyTable;
+import org.logdiff.analysis.evidence.replica.key.KeyUpdates;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;

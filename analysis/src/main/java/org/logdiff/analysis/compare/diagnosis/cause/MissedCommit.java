@@ -24,7 +24,7 @@ import org.logdiff.analysis.compare.diagnosis.TombstoneSearch;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;

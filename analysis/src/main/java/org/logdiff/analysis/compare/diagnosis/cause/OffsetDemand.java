@@ -2,7 +2,7 @@ package org.logdiff.analysis.compare.diagnosis.cause;
 
 import java.util.Optional;
 import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 /**
  * Finds whether some removed records can each have had an offset of its own. A tombstone can have

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.CauseAcrossKeys;
 import org.logdiff.analysis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
@@ -25,7 +24,8 @@ import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.MarkerLoss;
 
 /**

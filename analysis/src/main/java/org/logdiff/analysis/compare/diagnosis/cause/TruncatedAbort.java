@@ -16,10 +16,10 @@ import org.logdiff.analysis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.TransactionUse;
 import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.transaction.TransactionPart;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * A transaction was aborted, and some cleaners removed its records. A replica with those records

@@ -7,7 +7,7 @@ import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.compare.diagnosis.OutcomeEvidence;
 import org.logdiff.analysis.compare.diagnosis.OutcomeRule;
-import org.logdiff.analysis.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.replica.key.KeyCase;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 

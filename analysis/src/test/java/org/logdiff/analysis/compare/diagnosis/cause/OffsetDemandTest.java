@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 class OffsetDemandTest {
   /** The oracle hands the offsets out one by one, from the top. */

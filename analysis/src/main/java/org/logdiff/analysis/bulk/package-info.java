@@ -1,2 +1,0 @@
-/** Keeps the lists that grow with the number of lost keys outside the heap. */
-package org.logdiff.analysis.bulk;

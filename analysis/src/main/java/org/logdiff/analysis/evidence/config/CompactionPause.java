@@ -1,0 +1,73 @@
+package org.logdiff.analysis.evidence.config;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The compaction lags with which logdiff's plans pause compaction. They hold the lags that the
+ * topic had before: each is added to a base of thousands of years, as -1 if the topic had none. So
+ * the cluster itself remembers how to end the pause, also without a metadata log.
+ *
+ * <p>Both lags are set, since the minimum may not exceed the maximum, wherever that is set
+ * (LogConfig.validateValues, Kafka 3.9.1). The plan's script calculates the same in settings.sh.
+ */
+public final class CompactionPause {
+  public static final String MIN_LAG = "min.compaction.lag.ms";
+  public static final String MAX_LAG = "max.compaction.lag.ms";
+  public static final long MIN_LAG_BASE_MS = 100_000_000_000_000L;
+  public static final long MAX_LAG_BASE_MS = 2 * MIN_LAG_BASE_MS;
+
+  /** Both lags of a topic that had none of its own, or whose lags were not known. */
+  private static final long PLAIN_MS = MIN_LAG_BASE_MS - 1;
+
+  private static final long NONE = -1;
+
+  private CompactionPause() {}
+
+  /**
+   * The settings that pause compaction.
+   *
+   * @param before by name, the lags that the topic itself has
+   */
+  public static Map<String, String> settings(Map<String, String> before) {
+    long min = number(before.get(MIN_LAG));
+    long max = number(before.get(MAX_LAG));
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put(MIN_LAG, Long.toString(MIN_LAG_BASE_MS + min));
+    if (min == NONE && max == NONE) {
+      settings.put(MAX_LAG, Long.toString(PLAIN_MS));
+    } else if (max < MAX_LAG_BASE_MS + MIN_LAG_BASE_MS) {
+      settings.put(MAX_LAG, Long.toString(MAX_LAG_BASE_MS + max));
+    }
+    return settings;
+  }
+
+  /** Whether a setting is part of such a pause. */
+  public static boolean isOwn(String name, String value) {
+    if (!name.equals(MIN_LAG) && !name.equals(MAX_LAG)) {
+      return false;
+    }
+    long lag = number(value);
+    return lag == PLAIN_MS || (lag >= base(name) + NONE && lag - base(name) < PLAIN_MS);
+  }
+
+  /** The earlier value that a setting of such a pause holds. */
+  public static Optional<String> earlier(String name, String value) {
+    return isOwn(name, value) && number(value) >= base(name)
+        ? Optional.of(Long.toString(number(value) - base(name)))
+        : Optional.empty();
+  }
+
+  private static long base(String name) {
+    return name.equals(MIN_LAG) ? MIN_LAG_BASE_MS : MAX_LAG_BASE_MS;
+  }
+
+  private static long number(String value) {
+    try {
+      return Math.max(NONE, Long.parseLong(value));
+    } catch (NumberFormatException e) {
+      return NONE;
+    }
+  }
+}

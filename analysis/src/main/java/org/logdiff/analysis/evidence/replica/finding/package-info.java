@@ -1,0 +1,2 @@
+/** The parts of findings that the comparison and the checks of a single replica share. */
+package org.logdiff.analysis.evidence.replica.finding;

@@ -1,0 +1,116 @@
+package org.logdiff.analysis.evidence.replica.key;
+
+/**
+ * What one thread has to say of keys to a {@link KeyTable} or to {@link KeyNotes}, collected so
+ * that a stripe's lock is taken once for much of it. It is there only after {@link #flush}.
+ */
+public final class KeyUpdates {
+  /** The size of the buffer. Each thread has one. */
+  private static final int CHANGES_BYTES = 1 << 20;
+
+  /** Clearing a whole buffer takes longer than reading a small log, so the buffer begins small. */
+  private static final int FIRST_CHANGES_BYTES = 16 << 10;
+
+  private final KeyTable table;
+  private final Taker taker;
+  private final int[] count;
+
+  /** Of a {@link KeyChange}, or of a {@link KeyNote}. */
+  private final int words;
+
+  /** Changes that are collected for each stripe. */
+  private int most;
+
+  /** Word by word, so that a change is in one line of the processor's cache; from the first on. */
+  private long[] changes;
+
+  /** Takes the changes to keys of one stripe. */
+  interface Taker {
+    /**
+     * @param changes the words of each
+     * @param from where the first begins
+     * @param to where the last ends
+     */
+    void take(int stripe, long[] changes, int from, int to);
+  }
+
+  public KeyUpdates(KeyTable table) {
+    this(table, table::take, KeyChange.WORDS);
+  }
+
+  KeyUpdates(KeyNotes notes) {
+    this(notes.table(), notes::take, KeyNote.WORDS);
+  }
+
+  private KeyUpdates(KeyTable table, Taker taker, int words) {
+    this.words = words;
+    this.table = table;
+    this.taker = taker;
+    count = new int[table.stripeCount()];
+    most = changesPerStripe(FIRST_CHANGES_BYTES);
+  }
+
+  private int changesPerStripe(int bufferBytes) {
+    return Math.max(1, bufferBytes / (count.length * words * Long.BYTES));
+  }
+
+  /** See {@link KeyTable#add}. */
+  public void add(KeyHash hash) {
+    change(hash, KeyChange.ADDED, KeyState.NONE);
+  }
+
+  /** See {@link KeyTable#raise}. */
+  public void raise(KeyHash hash, long mask, long toState) {
+    change(hash, mask, toState);
+  }
+
+  /** Only for {@link KeyNotes}. */
+  void note(KeyHash hash, long note) {
+    change(hash, note, KeyState.NONE);
+  }
+
+  private void change(KeyHash hash, long what, long state) {
+    if (!table.range().contains(hash)) {
+      return;
+    }
+    if (changes == null) {
+      changes = new long[count.length * most * words];
+    }
+    int stripe = table.stripeOf(hash.high());
+    int at = (stripe * most + count[stripe]++) * words;
+    changes[at] = hash.high();
+    changes[at + 1] = hash.low();
+    changes[at + KeyChange.WHAT] = what;
+    if (words > KeyChange.STATE) {
+      changes[at + KeyChange.STATE] = state;
+    }
+    if (count[stripe] == most) {
+      flush(stripe);
+      grow();
+    }
+  }
+
+  private void grow() {
+    int next = Math.min(8 * most, changesPerStripe(CHANGES_BYTES));
+    if (next > most) {
+      flush();
+      most = next;
+      changes = null;
+    }
+  }
+
+  /** Hands on all that is collected. */
+  public void flush() {
+    for (int stripe = 0; stripe < count.length; stripe++) {
+      if (count[stripe] > 0) {
+        flush(stripe);
+      }
+    }
+  }
+
+  private void flush(int stripe) {
+    int from = stripe * most * words;
+    taker.take(stripe, changes, from, from + count[stripe] * words);
+    count[stripe] = 0;
+  }
+}

@@ -1,0 +1,2 @@
+/** Which partitions somebody means. */
+package org.logdiff.analysis.evidence.replica.select;

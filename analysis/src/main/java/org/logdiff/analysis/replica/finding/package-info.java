@@ -1,2 +1,0 @@
-/** The parts of findings that the comparison and the checks of a single replica share. */
-package org.logdiff.analysis.replica.finding;

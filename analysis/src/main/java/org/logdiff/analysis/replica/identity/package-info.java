@@ -1,2 +1,0 @@
-/** The ids by which other evidence is recognised as belonging to the given replicas. */
-package org.logdiff.analysis.replica.identity;

@@ -1,2 +1,0 @@
-/** Which partitions somebody means. */
-package org.logdiff.analysis.replica.select;

@@ -1,2 +1,0 @@
-/** Reads slim copies, which {@code collect} writes: see docs/reference/slim-copies.md. */
-package org.logdiff.analysis.replica.slim;

@@ -1,2 +1,0 @@
-/** Decides to which of its coordinator's transactions a producer's data belongs. */
-package org.logdiff.analysis.witness.alignment;
