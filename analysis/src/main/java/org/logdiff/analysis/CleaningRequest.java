@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.cleaner.CleanerProfile;
+import org.logdiff.analysis.diagnosis.cleaner.CleanerProfile;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ModelTransaction;
 import org.logdiff.analysis.model.Outcome;

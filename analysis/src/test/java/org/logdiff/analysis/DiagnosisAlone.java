@@ -1,9 +1,9 @@
 package org.logdiff.analysis;
 
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Disputes;
-import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.assess.Silence;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Disputes;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.Silence;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.PartitionReport;
 

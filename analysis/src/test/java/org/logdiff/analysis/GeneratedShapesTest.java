@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.analysis.plan.NeededStarts;
 import org.logdiff.analysis.plan.Plan;

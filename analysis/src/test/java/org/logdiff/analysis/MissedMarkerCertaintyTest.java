@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.AffectedTransaction;
-import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.compare.served.KeysFromLogs;
+import org.logdiff.analysis.diagnosis.compare.served.KeysFromLogs;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.analysis.model.History;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.fetched.ObservedHistory;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.assess.ReplicaStates;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
+import org.logdiff.analysis.diagnosis.assess.ReplicaStates;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.compare.job.Sequel;
+import org.logdiff.analysis.diagnosis.compare.job.Sequel;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.disk.EvidenceView;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.InvalidConfigException;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.bulk.MemoryScratch;
 import org.logdiff.analysis.evidence.config.GivenConfig;

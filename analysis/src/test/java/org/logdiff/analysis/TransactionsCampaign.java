@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.logdiff.analysis.transaction.model.TransactionLife;
-import org.logdiff.analysis.transaction.model.TransactionLife.Count;
+import org.logdiff.analysis.diagnosis.transaction.model.TransactionLife;
+import org.logdiff.analysis.diagnosis.transaction.model.TransactionLife.Count;
 
 /**
  * Judges the answers about open transactions on many random histories.

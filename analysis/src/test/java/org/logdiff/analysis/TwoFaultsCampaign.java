@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.PlanFollower.Way;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.RepairedPartition;
 import org.logdiff.analysis.model.RepairedPartition.Change;

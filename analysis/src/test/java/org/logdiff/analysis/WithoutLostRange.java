@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.List;
-import org.logdiff.analysis.compare.PartitionComparison;
-import org.logdiff.analysis.compare.diagnosis.cause.FewerCauses;
-import org.logdiff.analysis.compare.diagnosis.cause.KnownCauses;
+import org.logdiff.analysis.diagnosis.compare.PartitionComparison;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.FewerCauses;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.KnownCauses;
 
 /**
  * Loads a second copy of logdiff's classes, in which the comparison calls {@link FewerCauses}

@@ -3,9 +3,9 @@ package org.logdiff.analysis;
 import java.io.IOException;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.transaction.model.MisjudgedTransactions;
 import org.logdiff.analysis.misdiagnosis.Fates;
 import org.logdiff.analysis.model.RamDirectory;
-import org.logdiff.analysis.transaction.model.MisjudgedTransactions;
 
 /**
  * Tries the law of {@link WrongDiagnosisLawTest} on many histories.

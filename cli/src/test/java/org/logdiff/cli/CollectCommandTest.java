@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.collect.CollectRequest;
 import org.logdiff.analysis.collect.SlimCollector;
-import org.logdiff.analysis.compare.evidence.FileDigest;
+import org.logdiff.analysis.diagnosis.compare.evidence.FileDigest;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;

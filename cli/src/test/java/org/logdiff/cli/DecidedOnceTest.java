@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.diagnosis.assess.Election;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.samples.Effort;

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
-import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.format.TopicPartition;
 
 /**

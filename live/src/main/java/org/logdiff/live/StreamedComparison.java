@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.logdiff.analysis.compare.job.ComparisonInParts;
+import org.logdiff.analysis.command.compare.ComparisonInParts;
 import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;

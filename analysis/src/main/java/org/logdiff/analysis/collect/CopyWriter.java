@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.compare.evidence.FileDigest;
+import org.logdiff.analysis.diagnosis.compare.evidence.FileDigest;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.evidence.replica.slim.SlimJson;
 import org.logdiff.analysis.evidence.replica.slim.SlimManifest;

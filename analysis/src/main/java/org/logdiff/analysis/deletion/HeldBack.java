@@ -2,7 +2,7 @@ package org.logdiff.analysis.deletion;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.evidence.replica.Replica;
 
 /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.format.TopicPartition;

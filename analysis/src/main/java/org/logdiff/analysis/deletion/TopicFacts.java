@@ -3,7 +3,7 @@ package org.logdiff.analysis.deletion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.cleaner.obstacle.Obstacle;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.format.TopicPartition;
 

@@ -4,9 +4,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.assess.Application;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Downstream;
+import org.logdiff.analysis.diagnosis.assess.Application;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Downstream;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Impact;
 

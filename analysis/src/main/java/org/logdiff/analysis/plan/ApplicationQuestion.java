@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Application;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.KeyRepair;
-import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.diagnosis.assess.Application;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.KeyRepair;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 
 /**
  * The one question to an application's team: may its framework's topics keep what the sources have?

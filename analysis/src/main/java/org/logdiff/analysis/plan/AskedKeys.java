@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.ExtraValues;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.ExtraValues;
 import org.logdiff.analysis.report.LifeEvent;
 
 /**

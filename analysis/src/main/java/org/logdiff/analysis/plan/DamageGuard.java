@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 
 /**
  * Keeps a plan that frees a disk from hastening compaction or retention of a topic that has damage.

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 
 /**
  * Fits the steps that start brokers before any repair to the rest of the plan. A broker starts with

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 
 /**
  * Decides which brokers start before the leadership moves, and which stay stopped for their repair.

@@ -8,7 +8,7 @@ import static org.logdiff.analysis.plan.NeededFact.Source.PRESENT_SETTING;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /**

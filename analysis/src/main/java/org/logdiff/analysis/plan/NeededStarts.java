@@ -3,9 +3,9 @@ package org.logdiff.analysis.plan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 
 /** The starts of brokers that a plan has, or cannot do without. Its alternatives do not count. */

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 
 /**
  * The nodes that a part of a step is for.

@@ -3,15 +3,15 @@ package org.logdiff.analysis.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.Detail.Fact;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
+import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
+import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
-import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.analysis.transaction.survey.BlockedPartition;
-import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

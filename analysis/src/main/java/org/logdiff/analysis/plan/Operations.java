@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 
 /** Decides which nodes an action stops, starts and waits for. */
 final class Operations {

@@ -2,7 +2,7 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 
 /**
  * Where exported or salvaged records are from, as far as that decides how they get back.

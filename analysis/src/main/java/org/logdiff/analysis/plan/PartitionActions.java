@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
 
 /** Collects the actions for one partition. What is asked for twice of a replica is done once. */

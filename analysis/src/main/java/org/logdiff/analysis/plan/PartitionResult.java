@@ -1,7 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 
 /**
  * One partition, assessed and planned. {@link Planner#resultOf} makes it.

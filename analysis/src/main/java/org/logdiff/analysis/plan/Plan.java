@@ -2,8 +2,8 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 
 /**
  * What to do about all that one run has found. The only constructor hands the planner's steps to

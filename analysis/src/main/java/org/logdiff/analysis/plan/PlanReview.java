@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.ClusterIsrs;
-import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 
 /**
  * The one pass over a finished plan. Before each step that can end a transaction or remove a

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.format.disk.EvidenceView;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.plan.NeededFact.Source;
 import org.logdiff.analysis.report.Finding;
 

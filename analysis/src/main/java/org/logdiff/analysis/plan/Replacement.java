@@ -3,8 +3,8 @@ package org.logdiff.analysis.plan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.plan.RescueStep.ExportAction;
 import org.logdiff.analysis.plan.RescueStep.SalvageAction;
 

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.logdiff.analysis.assess.ClusterIsrs;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 
 /**
  * The finished answer of a command: its report, the assessment of each partition, and the plan.

@@ -3,7 +3,7 @@ package org.logdiff.analysis.plan;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 
 /** Makes the result of a run from the results of its partitions. */
 public final class Results {

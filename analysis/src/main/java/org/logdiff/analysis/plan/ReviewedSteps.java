@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 
 /** The steps of a plan while {@link PlanReview} adds to them. */
 final class ReviewedSteps {

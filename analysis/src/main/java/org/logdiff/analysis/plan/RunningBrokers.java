@@ -2,9 +2,9 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 
 /** Keeps the running brokers of a partition up, wherever a reassignment does the job. */
 record RunningBrokers(Assessment partition) {

@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.Election;
-import org.logdiff.analysis.assess.ElectionForecast;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Election;
+import org.logdiff.analysis.diagnosis.assess.ElectionForecast;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -3,7 +3,7 @@ package org.logdiff.analysis.plan;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 
 /**
  * The data that a step can destroy if the diagnosis is wrong. It follows from what the step has the

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.report.Finding;
 
 /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 
 /**
  * The brokers that are down together in a step, and the partitions that this harms if they are

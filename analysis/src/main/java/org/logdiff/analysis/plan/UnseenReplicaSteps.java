@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.UnseenReplicas;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.UnseenReplicas;
 
 /**
  * Rows "replica not given" and "leader not given" of docs/reference/plan.md. A replica that was not

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.diagnosis.assess.Election;
 
 /**
  * A partition's states once the controller has fenced the stopped brokers that the metadata log

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.replica.intake.Intake;

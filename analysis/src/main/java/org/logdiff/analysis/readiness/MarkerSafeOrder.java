@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.diagnosis.assess.Election;
 
 /**
  * Searches an order of starts in which no coordinator can end a transaction while one of that

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.check.start.RaftLog;
+import org.logdiff.analysis.diagnosis.check.start.RaftLog;
 
 /**
  * The feature levels of {@code metadata.version} that a release can run with. Source: {@code

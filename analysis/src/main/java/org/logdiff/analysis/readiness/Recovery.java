@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
 
 /**
  * How much a start reads to recover logs, and how long that may take. Log dirs are recovered side

@@ -2,11 +2,11 @@ package org.logdiff.analysis.readiness;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.check.account.Balance;
-import org.logdiff.analysis.check.account.Conclusion;
-import org.logdiff.analysis.check.account.Reason;
-import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.check.account.Balance;
+import org.logdiff.analysis.diagnosis.check.account.Conclusion;
+import org.logdiff.analysis.diagnosis.check.account.Reason;
+import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;

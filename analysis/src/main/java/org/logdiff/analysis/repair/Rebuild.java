@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.KeyRepair;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.KeyRepair;
 import org.logdiff.analysis.report.FindingKind;
 
 /**

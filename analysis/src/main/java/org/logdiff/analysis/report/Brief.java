@@ -2,7 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.format.Internal;

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Disputes;
-import org.logdiff.analysis.assess.KeyLists;
+import org.logdiff.analysis.diagnosis.assess.Disputes;
+import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Internal;

@@ -2,7 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 
 /**

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.logdiff.analysis.assess.Aliases;
-import org.logdiff.analysis.assess.FindingCertainty;
-import org.logdiff.analysis.assess.FurtherKeys;
-import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.assess.Lack;
-import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.diagnosis.assess.Aliases;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.format.Internal;
 
 /**

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 
 /** The kinds of findings. Their ids are public and never change; each has one severity. */
 public enum FindingKind {

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 
 /**
  * Where a group stands to the records that some findings are about.

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 
 /**
  * What a replica's losses do to a coordinator, to Kafka Streams, to Kafka Connect or to a Schema

@@ -2,8 +2,8 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 

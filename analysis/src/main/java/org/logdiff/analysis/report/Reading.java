@@ -3,7 +3,7 @@ package org.logdiff.analysis.report;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
 
 /**
  * One of several ways to read the evidence.

@@ -1,10 +1,10 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 
 /**
  * Which replicas of a partition are wrong and which are right. One is right only if no finding,

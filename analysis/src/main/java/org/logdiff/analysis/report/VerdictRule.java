@@ -1,8 +1,8 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.format.Internal;
 
 /** What findings and gaps in the examination make of a partition. */

@@ -14,7 +14,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
-import org.logdiff.analysis.cleaner.CleanedOutput;
+import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.Replica;

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.check.account.Balance;
-import org.logdiff.analysis.check.account.Conclusion;
-import org.logdiff.analysis.check.account.Entry;
-import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.diagnosis.check.account.Balance;
+import org.logdiff.analysis.diagnosis.check.account.Conclusion;
+import org.logdiff.analysis.diagnosis.check.account.Entry;
+import org.logdiff.analysis.diagnosis.check.account.Reason;
+import org.logdiff.analysis.diagnosis.transaction.IsolationLevel;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.diagnosis.transaction.IsolationLevel;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.inspect.KeyFilter;
-import org.logdiff.analysis.transaction.IsolationLevel;
 
 /**
  * Which records to export.

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Broker;
-import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
+import org.logdiff.analysis.diagnosis.invariant.ForeignLogs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
-import org.logdiff.analysis.invariant.ForeignLogs;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
 

@@ -2,9 +2,9 @@ package org.logdiff.analysis.rescue;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.analysis.check.account.Entry;
-import org.logdiff.analysis.check.account.Location;
-import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.diagnosis.check.account.Entry;
+import org.logdiff.analysis.diagnosis.check.account.Location;
+import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**

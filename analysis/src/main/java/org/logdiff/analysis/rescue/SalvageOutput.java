@@ -2,7 +2,7 @@ package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.logdiff.analysis.cleaner.CleanedOutput;
+import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
 import org.logdiff.format.TopicPartition;
 
 /** A new partition directory that nobody takes for one until it is complete. */

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.cleaner.obstacle.Obstacle;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.Bytes;

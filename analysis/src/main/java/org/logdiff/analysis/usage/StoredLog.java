@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;

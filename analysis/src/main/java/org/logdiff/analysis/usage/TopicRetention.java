@@ -4,7 +4,7 @@ import static org.logdiff.analysis.plan.NeededFact.RECORDS_HAVE_EXPIRED;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;

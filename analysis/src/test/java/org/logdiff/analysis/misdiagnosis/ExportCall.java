@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.diagnosis.transaction.IsolationLevel;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.rescue.Export;
@@ -24,7 +25,6 @@ import org.logdiff.analysis.rescue.SavedTransaction;
 import org.logdiff.analysis.rescue.TailSave;
 import org.logdiff.analysis.rescue.TransactionSave;
 import org.logdiff.analysis.rescue.WantedTransactions;
-import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;

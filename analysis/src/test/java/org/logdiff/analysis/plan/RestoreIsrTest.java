@@ -3,14 +3,14 @@ package org.logdiff.analysis.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.analysis.assess.StatedPartition.finding;
+import static org.logdiff.analysis.diagnosis.assess.StatedPartition.finding;
 
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.ShortIsr;
-import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.FindingKind;
 

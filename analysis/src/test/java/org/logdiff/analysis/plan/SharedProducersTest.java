@@ -8,11 +8,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.Detail.Fact;
-import org.logdiff.analysis.assess.PartitionFacts;
-import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 
 /** No producer is stopped for one partition while its records in another may be committed. */
 class SharedProducersTest {

@@ -2,12 +2,12 @@ package org.logdiff.analysis.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.analysis.assess.StatedPartition.finding;
+import static org.logdiff.analysis.diagnosis.assess.StatedPartition.finding;
 
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.report.FindingKind;
 
 class StalledCleanerStepTest {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.StatedPartition;
+import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.evidence.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;

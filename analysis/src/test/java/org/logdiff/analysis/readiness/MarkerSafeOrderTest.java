@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.diagnosis.assess.Election;
 
 class MarkerSafeOrderTest {
   private static Election waitingFor(int minIsr, Integer... eligible) {

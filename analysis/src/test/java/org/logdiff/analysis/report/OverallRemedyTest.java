@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.format.Bytes;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.transaction.IsolationLevel;
+import org.logdiff.analysis.diagnosis.transaction.IsolationLevel;
 import org.logdiff.format.batch.RecordCursor;
 
 /**

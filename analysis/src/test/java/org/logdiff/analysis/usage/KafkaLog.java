@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
-import org.logdiff.analysis.cleaner.BrokerVersion;
+import org.logdiff.analysis.diagnosis.cleaner.BrokerVersion;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.format.TopicPartition;

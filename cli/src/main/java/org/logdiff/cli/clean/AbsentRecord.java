@@ -1,9 +1,9 @@
 package org.logdiff.cli.clean;
 
 import java.util.Optional;
-import org.logdiff.analysis.cleaner.CleaningReport;
-import org.logdiff.analysis.cleaner.Explanation;
-import org.logdiff.analysis.cleaner.OffsetPlace;
+import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
+import org.logdiff.analysis.diagnosis.cleaner.Explanation;
+import org.logdiff.analysis.diagnosis.cleaner.OffsetPlace;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.index.AbortedTxn;
 

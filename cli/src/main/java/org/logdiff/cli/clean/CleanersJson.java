@@ -1,11 +1,11 @@
 package org.logdiff.cli.clean;
 
 import java.util.List;
-import org.logdiff.analysis.cleaner.fate.Ruling;
-import org.logdiff.analysis.cleaner.table.CleanerTable;
-import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
-import org.logdiff.analysis.cleaner.table.CleanerTable.Row;
-import org.logdiff.analysis.cleaner.table.CleanerTable.Section;
+import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
+import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
+import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
+import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Row;
+import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Section;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;

@@ -2,11 +2,11 @@ package org.logdiff.cli.clean;
 
 import java.io.IOException;
 import java.util.Map;
-import org.logdiff.analysis.cleaner.BatchCase;
-import org.logdiff.analysis.cleaner.CleaningReport;
-import org.logdiff.analysis.cleaner.KeptFor;
-import org.logdiff.analysis.cleaner.ListedBatch;
-import org.logdiff.analysis.cleaner.PassListener.BatchDecision;
+import org.logdiff.analysis.diagnosis.cleaner.BatchCase;
+import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
+import org.logdiff.analysis.diagnosis.cleaner.KeptFor;
+import org.logdiff.analysis.diagnosis.cleaner.ListedBatch;
+import org.logdiff.analysis.diagnosis.cleaner.PassListener.BatchDecision;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;

@@ -1,7 +1,7 @@
 package org.logdiff.cli.clean;
 
-import org.logdiff.analysis.cleaner.CleaningRange;
-import org.logdiff.analysis.cleaner.Explanation;
+import org.logdiff.analysis.diagnosis.cleaner.CleaningRange;
+import org.logdiff.analysis.diagnosis.cleaner.Explanation;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /** Why no pass comes to an offset now, in words. */

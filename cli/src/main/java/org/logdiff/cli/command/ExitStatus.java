@@ -2,7 +2,7 @@ package org.logdiff.cli.command;
 
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckReport;
-import org.logdiff.analysis.cleaner.CleaningReport;
+import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;

@@ -17,7 +17,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.compare.job.StagedComparison;
+import org.logdiff.analysis.command.compare.StagedComparison;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.report.OffsetRange;

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.EnumMap;
 import java.util.Map;
-import org.logdiff.analysis.cleaner.CleanedOutput;
-import org.logdiff.analysis.cleaner.UnwritableOutputException;
+import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
+import org.logdiff.analysis.diagnosis.cleaner.UnwritableOutputException;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.LogFileName.Kind;
 

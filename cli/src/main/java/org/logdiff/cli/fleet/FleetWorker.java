@@ -9,7 +9,7 @@ import java.util.Set;
 import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.plan.PartitionResult;

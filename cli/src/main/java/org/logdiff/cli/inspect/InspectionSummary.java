@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.browse.LogSummaries;

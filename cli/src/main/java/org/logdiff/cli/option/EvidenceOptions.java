@@ -2,7 +2,7 @@ package org.logdiff.cli.option;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.analysis.report.Words;

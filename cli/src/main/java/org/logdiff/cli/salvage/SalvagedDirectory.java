@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.logdiff.analysis.cleaner.CleanedOutput;
+import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
 import org.logdiff.analysis.rescue.SalvageOutput;
 import org.logdiff.cli.file.CleanedFiles;
 import org.logdiff.cli.file.EvidenceGuard;

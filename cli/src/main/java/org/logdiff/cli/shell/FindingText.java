@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.compare.summary.Loss;

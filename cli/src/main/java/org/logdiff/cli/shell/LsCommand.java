@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;

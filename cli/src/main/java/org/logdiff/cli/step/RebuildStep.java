@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Result;

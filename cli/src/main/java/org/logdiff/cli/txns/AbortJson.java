@@ -3,9 +3,9 @@ package org.logdiff.cli.txns;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.file.Path;
 import java.util.List;
-import org.logdiff.analysis.transaction.health.Abort;
-import org.logdiff.analysis.transaction.health.AbortCause;
-import org.logdiff.analysis.transaction.health.AbortedData;
+import org.logdiff.analysis.diagnosis.transaction.health.Abort;
+import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
+import org.logdiff.analysis.diagnosis.transaction.health.AbortedData;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 

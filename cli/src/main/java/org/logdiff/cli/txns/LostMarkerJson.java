@@ -1,7 +1,7 @@
 package org.logdiff.cli.txns;
 
 import java.util.List;
-import org.logdiff.analysis.transaction.health.LostMarker;
+import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.MarkerCertaintyJson;
 import org.logdiff.cli.output.json.Names;

@@ -1,8 +1,8 @@
 package org.logdiff.cli.txns;
 
 import java.util.List;
-import org.logdiff.analysis.transaction.health.OpenData;
-import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.cli.output.json.Names;
 
 /** An open transaction, and whether waiting helps. */

@@ -1,10 +1,10 @@
 package org.logdiff.cli.txns;
 
 import java.util.stream.Collectors;
+import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
+import org.logdiff.analysis.diagnosis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.transaction.health.AbortCause;
-import org.logdiff.analysis.transaction.health.Outlook;
-import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
 

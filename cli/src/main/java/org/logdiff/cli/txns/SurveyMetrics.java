@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.logdiff.analysis.transaction.health.Abort;
-import org.logdiff.analysis.transaction.health.Figures;
-import org.logdiff.analysis.transaction.health.Outlook;
-import org.logdiff.analysis.transaction.survey.BlockedPartition;
-import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.diagnosis.transaction.health.Abort;
+import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
+import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
+import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.monitoring.Metrics;
 

@@ -1,7 +1,7 @@
 package org.logdiff.cli.txns;
 
 import java.util.List;
-import org.logdiff.analysis.transaction.health.WholeFates;
+import org.logdiff.analysis.diagnosis.transaction.health.WholeFates;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;

@@ -3,7 +3,7 @@ package org.logdiff.cli.usage;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.usage.DirectoryUsage;
 import org.logdiff.analysis.usage.UsageReport;

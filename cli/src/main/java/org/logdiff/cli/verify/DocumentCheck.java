@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.compare.evidence.FileDigest;
+import org.logdiff.analysis.diagnosis.compare.evidence.FileDigest;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.batch.BatchChecksum;

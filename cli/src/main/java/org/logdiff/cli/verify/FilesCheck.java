@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.compare.evidence.FileDigest;
+import org.logdiff.analysis.diagnosis.compare.evidence.FileDigest;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.EvidenceView;

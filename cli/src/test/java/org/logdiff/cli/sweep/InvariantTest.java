@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.plan.OutagePlanner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk.Answer;

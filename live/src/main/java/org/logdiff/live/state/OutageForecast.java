@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Fingerprint;
+import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.FindingKind;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
 

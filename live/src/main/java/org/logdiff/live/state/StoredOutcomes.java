@@ -2,11 +2,11 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.transaction.health.OpenData;
-import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
 

@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Fingerprint;
+import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;

@@ -7,10 +7,10 @@ import static org.logdiff.analysis.plan.Provision.WRONG_REPLICA_HAS_LED;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Application;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Downstream;
+import org.logdiff.analysis.diagnosis.assess.Application;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Downstream;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Target;

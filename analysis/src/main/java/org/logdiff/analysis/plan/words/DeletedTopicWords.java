@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Origin;

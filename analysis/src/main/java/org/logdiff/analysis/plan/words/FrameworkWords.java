@@ -2,8 +2,8 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.Application;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Application;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.plan.ApplicationQuestion;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;

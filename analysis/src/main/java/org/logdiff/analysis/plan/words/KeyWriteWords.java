@@ -2,8 +2,8 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.function.Function;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Downstream;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Downstream;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;

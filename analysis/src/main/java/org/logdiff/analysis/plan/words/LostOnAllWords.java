@@ -1,8 +1,8 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Detail.Fact;
-import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.plan.Provision;
 
 /** The words for the steps about a marker that a change of leader costs all replicas. */

@@ -5,7 +5,7 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to a node's identity, settings and permissions. */

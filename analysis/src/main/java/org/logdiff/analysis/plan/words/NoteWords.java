@@ -4,7 +4,7 @@ import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Target;
 

@@ -3,9 +3,9 @@ package org.logdiff.analysis.plan.words;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.report.Words;
 
 /** Says which replicas of a partition are wrong and which are correct. */

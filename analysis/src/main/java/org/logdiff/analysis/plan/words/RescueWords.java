@@ -5,7 +5,7 @@ import static org.logdiff.analysis.plan.Operation.Type.START;
 import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_RUNNING;
 
 import java.util.List;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Replacement;

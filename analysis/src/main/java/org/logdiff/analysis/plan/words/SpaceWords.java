@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.plan.Phase;

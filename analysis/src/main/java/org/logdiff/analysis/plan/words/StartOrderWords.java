@@ -9,8 +9,8 @@ import static org.logdiff.analysis.plan.Provision.ORDER_AVOIDS_WRONG_LEADER;
 import static org.logdiff.analysis.plan.Provision.ORDER_DECIDES_ON_TAIL;
 
 import java.util.List;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.plan.StartOrder;
 
 /** The words for starting a cluster that is wholly down. */

@@ -9,8 +9,8 @@ import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.ClusterIsrs;
-import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Stop;
 import org.logdiff.analysis.report.Words;
 

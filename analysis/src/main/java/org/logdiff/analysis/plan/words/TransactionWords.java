@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;

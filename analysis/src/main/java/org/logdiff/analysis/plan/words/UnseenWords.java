@@ -2,8 +2,8 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.report.Words;
 
 /** The words for replicas that were not compared. */

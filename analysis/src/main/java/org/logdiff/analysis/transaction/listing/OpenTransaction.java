@@ -3,8 +3,8 @@ package org.logdiff.analysis.transaction.listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.transaction.BatchSight;
-import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.diagnosis.transaction.BatchSight;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.snapshot.ProducerEntry;
 

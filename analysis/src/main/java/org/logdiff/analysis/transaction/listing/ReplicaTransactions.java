@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.diagnosis.transaction.ReplicaView;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.transaction.ReplicaView;
-import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.format.Internal;
 
 /**

@@ -2,9 +2,9 @@ package org.logdiff.analysis.transaction.listing;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.diagnosis.transaction.health.Fates;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.transaction.health.Fates;
 
 /**
  * The transactions of one replica.

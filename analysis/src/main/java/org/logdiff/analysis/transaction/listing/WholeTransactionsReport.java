@@ -1,8 +1,8 @@
 package org.logdiff.analysis.transaction.listing;
 
 import java.util.List;
+import org.logdiff.analysis.diagnosis.transaction.health.WholeFates;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.transaction.health.WholeFates;
 
 /**
  * The transactions of a producer across partitions.

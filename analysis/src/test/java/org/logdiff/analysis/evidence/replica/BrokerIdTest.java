@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.assess.Fingerprint;
+import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 
 class BrokerIdTest {
   private static final List<String> PARTS =

@@ -12,14 +12,14 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
+import org.logdiff.analysis.diagnosis.transaction.leaderless.RecentBatches;
 import org.logdiff.analysis.evidence.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction.Time;
 import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.leaderless.RecentBatches;
 
 /** Coordinators with different clocks, leaders that are cut off, and the veto of the times. */
 class AlignmentClocksTest {

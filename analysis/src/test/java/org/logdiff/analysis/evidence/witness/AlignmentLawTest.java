@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
+import org.logdiff.analysis.diagnosis.transaction.leaderless.RecentBatches;
 import org.logdiff.analysis.evidence.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction.Time;
@@ -22,8 +24,6 @@ import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.leaderless.RecentBatches;
 import org.logdiff.samples.Effort;
 
 /** No outcome on which all alignments agree is false, at any commit rate and any skew. */

@@ -10,6 +10,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
+import org.logdiff.analysis.diagnosis.transaction.leaderless.BatchesAround;
+import org.logdiff.analysis.diagnosis.transaction.leaderless.RecentBatches;
 import org.logdiff.analysis.evidence.witness.alignment.DataInLog;
 import org.logdiff.analysis.evidence.witness.alignment.LeaderChanges;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
@@ -17,9 +20,6 @@ import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.evidence.witness.alignment.TransactionAlignment;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.leaderless.BatchesAround;
-import org.logdiff.analysis.transaction.leaderless.RecentBatches;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.ComparedHistory;
-import org.logdiff.analysis.check.CheckedReplica;
+import org.logdiff.analysis.diagnosis.check.CheckedReplica;
 import org.logdiff.analysis.model.Histories;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.HistoryOptions;

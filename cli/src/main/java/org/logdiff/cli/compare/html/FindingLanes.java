@@ -2,7 +2,7 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.output.html.HtmlWriter;

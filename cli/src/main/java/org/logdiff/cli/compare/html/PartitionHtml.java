@@ -3,7 +3,7 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.PartitionSummary;

@@ -3,7 +3,7 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;

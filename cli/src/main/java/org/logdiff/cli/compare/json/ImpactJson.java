@@ -3,7 +3,7 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;

@@ -1,10 +1,10 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
-import org.logdiff.analysis.assess.AffectedTransaction;
-import org.logdiff.analysis.assess.Lack;
-import org.logdiff.analysis.assess.LossDetail;
-import org.logdiff.analysis.assess.MarkerCertainty;
+import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.MarkerCertainty;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.json.MarkerCertaintyJson;
 import org.logdiff.cli.output.json.Names;

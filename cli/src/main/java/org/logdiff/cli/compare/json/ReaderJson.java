@@ -1,7 +1,7 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
-import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.ExhibitJson;

@@ -1,7 +1,7 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
-import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TopicSummary;

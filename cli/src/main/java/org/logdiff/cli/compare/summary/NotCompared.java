@@ -3,7 +3,7 @@ package org.logdiff.cli.compare.summary;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.UnseenReplicas;
+import org.logdiff.analysis.diagnosis.assess.UnseenReplicas;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.PartitionReport;

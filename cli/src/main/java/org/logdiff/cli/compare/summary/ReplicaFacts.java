@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.PartitionSummary.Fact;
 

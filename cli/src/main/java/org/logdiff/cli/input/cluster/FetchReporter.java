@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.FetchProgress;

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.AffectedTransaction;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.deletion.Write;
+import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.plan.words.Command;
 
 /** Adds to the answer about a key that read_committed consumers stop before its latest record. */

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Result;

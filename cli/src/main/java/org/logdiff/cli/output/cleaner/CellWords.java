@@ -3,10 +3,10 @@ package org.logdiff.cli.output.cleaner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.cleaner.fate.Ruling;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.cleaner.table.CleanerTable;
-import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
+import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
+import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.cli.output.text.Times;
 

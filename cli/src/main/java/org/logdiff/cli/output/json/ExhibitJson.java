@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
+import org.logdiff.analysis.diagnosis.transaction.RecentAnswers;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
-import org.logdiff.analysis.transaction.RecentAnswers;
 
 /**
  * A place in the evidence.

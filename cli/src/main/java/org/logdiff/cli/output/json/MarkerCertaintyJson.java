@@ -1,6 +1,6 @@
 package org.logdiff.cli.output.json;
 
-import org.logdiff.analysis.assess.MarkerCertainty;
+import org.logdiff.analysis.diagnosis.assess.MarkerCertainty;
 
 /** How certain each statement about a lost marker is, as data for programs. */
 public record MarkerCertaintyJson(String replica, String type, String offset) {

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.plan.RescuePlan;
 import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.words.Advice;

@@ -2,7 +2,7 @@ package org.logdiff.cli.output.key;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.compare.impact.Impacts;
+import org.logdiff.analysis.diagnosis.compare.impact.Impacts;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.output.decode.RecordDecoder;

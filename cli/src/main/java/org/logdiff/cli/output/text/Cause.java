@@ -2,7 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Findings that are told in one paragraph, however many partitions they are in. */

@@ -2,8 +2,8 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.FollowerReads;
-import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.FollowerReads;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.report.Words;
 
 /** What a wrong replica means for the consumers that fetch from followers. */

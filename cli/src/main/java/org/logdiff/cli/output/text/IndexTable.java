@@ -3,7 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** The replicas' .txnindex entries for one transaction, with a column for each replica. */

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.logdiff.analysis.diagnosis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 

@@ -2,7 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 

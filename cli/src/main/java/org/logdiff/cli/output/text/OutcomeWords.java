@@ -2,10 +2,10 @@ package org.logdiff.cli.output.text;
 
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.assess.AffectedTransaction;
-import org.logdiff.analysis.assess.FindingCertainty;
-import org.logdiff.analysis.assess.Lack;
-import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 

@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.logdiff.analysis.assess.AssessedReplica;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.DifferingValues;
-import org.logdiff.analysis.assess.Disputes;
-import org.logdiff.analysis.assess.FollowerReads;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.DifferingValues;
+import org.logdiff.analysis.diagnosis.assess.Disputes;
+import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 
 /**
  * How the replicas of one partition differ. The counts follow from the records, and so hold under

@@ -1,10 +1,10 @@
 package org.logdiff.cli.output.text;
 
 import java.util.List;
-import org.logdiff.analysis.assess.AffectedTransaction;
-import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.FollowerReads;
-import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FollowerReads;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.report.FindingKind;
 
 /** Whether a finding affects consumers now, from the surest yes to no. */

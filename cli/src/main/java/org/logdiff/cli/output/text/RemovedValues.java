@@ -2,7 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 
 /**
  * The committed values that the cleaners of wrong replicas have removed because of lost markers.

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.Detail.Timeout;
-import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.Detail.Timeout;
+import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 
 /**
  * What the coordinators' timeouts will discard, as a sentence of the headline after a space; empty

@@ -3,9 +3,9 @@ package org.logdiff.cli.output.text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.assess.FindingCertainty;
-import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.assess.LossDetail.Period;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.LossDetail.Period;
 import org.logdiff.analysis.report.Finding;
 
 /**

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
-import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.samples.Effort;
 
 /**

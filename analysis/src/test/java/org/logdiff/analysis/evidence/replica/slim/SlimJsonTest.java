@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.check.QuotedCheck;
-import org.logdiff.analysis.check.start.QuotedStart;
+import org.logdiff.analysis.diagnosis.check.QuotedCheck;
+import org.logdiff.analysis.diagnosis.check.start.QuotedStart;
 
 /** A slim copy whose JSON lacks a field is refused when it is read, as fuzzing has asked. */
 class SlimJsonTest {

@@ -1,2 +1,0 @@
-/** How a broker loads its log dirs when it starts, replayed without writing anything. */
-package org.logdiff.analysis.check.start;

@@ -1,2 +1,0 @@
-/** Which replicas count in a comparison, and which are missing. */
-package org.logdiff.analysis.compare.coverage;

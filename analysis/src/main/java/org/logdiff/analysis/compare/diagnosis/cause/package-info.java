@@ -1,2 +1,0 @@
-/** One class for each cause of a differing key. {@code KnownCauses} lists them. */
-package org.logdiff.analysis.compare.diagnosis.cause;

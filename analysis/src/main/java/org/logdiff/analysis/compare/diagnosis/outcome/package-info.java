@@ -1,2 +1,0 @@
-/** One class for each reason to take an unproven transaction for committed or aborted. */
-package org.logdiff.analysis.compare.diagnosis.outcome;

@@ -1,2 +1,0 @@
-/** What the files and the witnesses show of a partition, as {@code PartitionEvidence}. */
-package org.logdiff.analysis.compare.evidence;

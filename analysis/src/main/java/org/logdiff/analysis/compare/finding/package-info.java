@@ -1,2 +1,0 @@
-/** Puts a diagnosis into words, with exhibits, effects and remedies. */
-package org.logdiff.analysis.compare.finding;

@@ -1,2 +1,0 @@
-/** What losses mean to those who load a topic: Kafka's coordinators, Streams and Connect. */
-package org.logdiff.analysis.compare.impact;

@@ -1,2 +1,0 @@
-/** What replicas hold by offset, for drawing: numbers for a limited number of stretches. */
-package org.logdiff.analysis.compare.outline;

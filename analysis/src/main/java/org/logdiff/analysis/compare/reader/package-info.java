@@ -1,2 +1,0 @@
-/** Which groups have read what a replica serves wrongly, by their committed offsets. */
-package org.logdiff.analysis.compare.reader;

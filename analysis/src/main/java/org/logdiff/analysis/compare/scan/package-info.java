@@ -1,2 +1,0 @@
-/** The passes over the replicas of a partition. They gather, and judge nothing. */
-package org.logdiff.analysis.compare.scan;

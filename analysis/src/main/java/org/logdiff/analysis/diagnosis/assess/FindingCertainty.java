@@ -1,0 +1,47 @@
+package org.logdiff.analysis.diagnosis.assess;
+
+import java.util.Comparator;
+import java.util.List;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+
+/** Whether the evidence proves a finding. Every format states a finding with this certainty. */
+public enum FindingCertainty {
+  /** Every possible cause blames the replica that the finding names. */
+  PROVEN,
+  /** The finding states the most likely cause, but its replica may not be at fault. */
+  PROBABLE,
+  /** The finding blames no replica, because none of several causes is the most likely. */
+  UNDECIDED;
+
+  public static FindingCertainty of(Finding finding) {
+    if (finding.replica() == null) {
+      return finding.readings().size() > 1 ? UNDECIDED : PROVEN;
+    }
+    return ReplicaStates.isOnlyProbable(finding)
+            || finding.mayBeOfIncompleteCopy()
+            || finding.detail().has(Detail.Fact.RECORD_IS_ALTERED)
+            || (finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+                && KindTable.lacksBeginning(finding))
+        ? PROBABLE
+        : PROVEN;
+  }
+
+  /** The least certainty of some findings. */
+  public static FindingCertainty of(List<Finding> findings) {
+    return findings.stream()
+        .map(FindingCertainty::of)
+        .max(Comparator.naturalOrder())
+        .orElse(PROVEN);
+  }
+
+  /** A finding's summary with its certainty, which is known only after the summary is written. */
+  public static String summaryOf(Finding finding) {
+    if (finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN)) {
+      return finding.summary() + ", unless the log changed while its files were copied";
+    }
+    return of(finding) == PROBABLE && ReplicaStates.isOnlyProbable(finding)
+        ? "probably, " + finding.summary()
+        : finding.summary();
+  }
+}

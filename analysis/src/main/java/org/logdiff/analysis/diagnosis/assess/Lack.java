@@ -1,0 +1,36 @@
+package org.logdiff.analysis.diagnosis.assess;
+
+import org.logdiff.analysis.report.Finding;
+
+/** The type of record that a replica lacks, according to a finding. */
+public enum Lack {
+  TOMBSTONE,
+  COMMIT,
+  ABORT,
+  /** A marker that may have been a COMMIT or an ABORT. */
+  ANY_MARKER,
+  /** Data records, where no missed tombstone or marker explains their absence. */
+  RECORDS,
+  NONE;
+
+  public boolean isMarker() {
+    return this == COMMIT || this == ABORT || this == ANY_MARKER;
+  }
+
+  /** Whether this is a marker of a transaction whose outcome is known. */
+  public boolean isKnownMarker() {
+    return this == COMMIT || this == ABORT;
+  }
+
+  /** The most likely type. The id of a finding about a replica that is behind does not tell it. */
+  public static Lack of(Finding finding) {
+    return of(KindTable.of(finding), finding.detail());
+  }
+
+  /** The same for a finding that is still being made. */
+  public static Lack of(KindTable row, Detail detail) {
+    return detail.has(Detail.Fact.NEEDS_COMMIT)
+        ? COMMIT
+        : detail.has(Detail.Fact.NEEDS_ABORT) ? ABORT : row.lack();
+  }
+}

@@ -1,0 +1,20 @@
+package org.logdiff.analysis.diagnosis.assess;
+
+import org.logdiff.analysis.evidence.config.ConfigOrigin;
+import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.report.ReplicaEvidence;
+
+/** Turns a topic's settings into the form in which reports and plans have them. */
+public final class ReportedSettings {
+  private ReportedSettings() {}
+
+  public static ReplicaEvidence.Setting of(ConfigValue value, TopicConfiguration configuration) {
+    return new ReplicaEvidence.Setting(
+        value.key().kafkaName(),
+        value.text(),
+        value.from(),
+        value.origin() == ConfigOrigin.TOPIC,
+        configuration.valueToRestore(value.key()).orElse(null));
+  }
+}

@@ -1,0 +1,180 @@
+package org.logdiff.analysis.diagnosis.check;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
+import org.logdiff.analysis.diagnosis.check.core.IndexCheck;
+import org.logdiff.analysis.diagnosis.check.core.OrdinaryBatches;
+import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
+import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
+import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
+import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.index.TimeIndex;
+import org.logdiff.format.index.TimeIndexEntry;
+import org.logdiff.format.layout.LogFileName;
+
+/**
+ * Each entry of a time index names the largest timestamp of its segment up to the entry's offset;
+ * the last entry of a closed segment that of the whole segment. Timestamps are those of batch
+ * headers. Segments with damage are left out, and those with messages of magic 0, which have no
+ * timestamp: brokers of 0.10 note times of their own there.
+ *
+ * <p>Kafka's dump tool compares with the records of the entry's batch only, so it does not see an
+ * entry that is below an earlier timestamp.
+ *
+ * <p>Source: {@code TimeIndex}, {@code LogSegment.append}, {@code
+ * LogSegment.onBecomeInactiveSegment}, {@code DumpLogSegments.dumpTimeIndex}, Kafka 4.4.0.
+ */
+final class TimeIndexCheck implements IndexCheck {
+  private static final SegmentIndex.Kind<TimeIndex> KIND =
+      new SegmentIndex.Kind<>(
+          LogFileName.Kind.TIME_INDEX,
+          TimeIndex.ENTRY_SIZE_BYTES,
+          TimeIndex::read,
+          TimeIndex::decode,
+          TimeIndex::entryCount,
+          TimeIndex::preallocatedCount);
+
+  private final ReplicaFindings findings;
+  private final Replica replica;
+  private final boolean isCleanlyStopped;
+
+  private Path file;
+  private TimeIndex index;
+  private long baseOffset;
+  private boolean isActive;
+  private int next;
+  private long largest;
+  private boolean isTold;
+  private StaleEntries stale;
+
+  TimeIndexCheck(ReplicaFindings findings) {
+    this.findings = findings;
+    this.replica = findings.context().replica();
+    this.isCleanlyStopped = replica.copy().wasStoppedCleanly();
+  }
+
+  @Override
+  public void segment(int segment) throws IOException {
+    baseOffset = replica.segments().get(segment).baseOffset();
+    isActive = findings.context().isActive(segment);
+    SegmentIndex<TimeIndex> opened = SegmentIndex.open(findings, segment, KIND);
+    file = opened.file();
+    index = opened.endsInZeros() ? null : opened.content().orElse(null);
+    next = 0;
+    largest = Long.MIN_VALUE;
+    isTold = false;
+    stale = new StaleEntries(findings, segment);
+  }
+
+  @Override
+  public void batch(WalkedBatch batch, WalkedLog before) {
+    if (batch.header().magic() == 0) {
+      index = null;
+    }
+    reach(batch.baseOffset(), batch.lastOffset(), batch.header().maxTimestamp());
+  }
+
+  @Override
+  public void passed(OrdinaryBatches batches) {
+    reach(batches.latestBaseOffset(), batches.latestLastOffset(), batches.largestTimestamp());
+  }
+
+  /**
+   * A batch.
+   *
+   * @param timestamp the largest of it and of those between it and the batch told before
+   */
+  private void reach(long batchOffset, long lastOffset, long timestamp) {
+    while (index != null
+        && next < index.entryCount()
+        && index.entry(next).offset(baseOffset) < batchOffset) {
+      wrong("no batch holds that offset");
+      next++;
+    }
+    largest = Math.max(largest, timestamp);
+    while (index != null
+        && next < index.entryCount()
+        && index.entry(next).offset(baseOffset) <= lastOffset) {
+      if (index.entry(next).timestamp() != largest) {
+        wrong("the largest timestamp up to there is " + largest);
+      } else {
+        stale.rightEntry();
+      }
+      next++;
+    }
+  }
+
+  @Override
+  public long wantedOffset() {
+    return index != null && next < index.entryCount()
+        ? index.entry(next).offset(baseOffset)
+        : Long.MAX_VALUE;
+  }
+
+  @Override
+  public void span(WalkedSpan span) {
+    if (span.kind() != SpanKind.PREALLOCATED && span.kind() != SpanKind.OVERSIZED) {
+      index = null;
+    }
+  }
+
+  @Override
+  public void endOfSegment(WalkedLog state) {
+    if (index == null) {
+      return;
+    }
+    if (next < index.entryCount()) {
+      if (!isActive || isCleanlyStopped) {
+        wrong("the log ends before that offset");
+      }
+      return;
+    }
+    long last = next == 0 ? -1 : index.entry(next - 1).timestamp();
+    if (!isActive && largest > last && largest > 0) {
+      next = Math.max(0, next - 1);
+      wrong("the largest timestamp of the whole segment is " + largest);
+    }
+  }
+
+  private void wrong(String why) {
+    if (isTold) {
+      return; // one finding for each file: what follows from one fault need not be listed
+    }
+    isTold = true;
+    FindingDraft draft =
+        findings
+            .draft(
+                FindingKind.TIME_INDEX_WRONG_ENTRY,
+                "the time index of the segment at " + baseOffset + " is wrong")
+            .about(baseOffset)
+            .effect(
+                "lookups by timestamp may miss records or begin too early, and retention.ms may delete the segment too early or too late");
+    if (next < index.entryCount()) {
+      TimeIndexEntry entry = index.entry(next);
+      draft
+          .observed(
+              "entry "
+                  + next
+                  + " says: timestamp "
+                  + entry.timestamp()
+                  + " at offset "
+                  + entry.offset(baseOffset)
+                  + "; "
+                  + why)
+          .exhibit(
+              file,
+              (long) next * TimeIndex.ENTRY_SIZE_BYTES,
+              TimeIndex.ENTRY_SIZE_BYTES,
+              entry.offset(baseOffset),
+              "the entry");
+      stale.wrongEntry(draft, entry.offset(baseOffset), index.preallocatedCount() > 0);
+    } else {
+      findings.add(
+          draft.observed("it has no entry; " + why).exhibit(file, 0, 0, null, "the index"));
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package org.logdiff.analysis.diagnosis.check.account;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.report.NotExamined;
+
+/**
+ * Finds first segments that are gone from a topic that is only compacted. Nothing moves the start
+ * of such a log: the cleaner keeps the base offset of the first segment ({@code
+ * Cleaner.cleanSegments}), and DeleteRecords is refused ({@code Partition.deleteRecordsOnLeader});
+ * Kafka 4.4.0. The leader epochs do not always show the loss, since old message formats have none
+ * and a broker trims them to its first segment when it starts.
+ */
+public final class CompactedLogStart {
+  private CompactedLogStart() {}
+
+  /** Whether the topic is known to have no retention now. */
+  public static boolean isOnlyCompacted(TopicConfiguration topic) {
+    ReplicaConfig now = topic.last(Optional.empty());
+    return now.value(ConfigKey.CLEANUP_POLICY).isKnown() && !now.isDeleted();
+  }
+
+  /** Whether no retention explains why the first segment begins above offset 0. */
+  static boolean isUnexplained(Replica replica, TopicConfiguration topic) {
+    long first = replica.segments().get(0).baseOffset();
+    long epochsFrom = replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE);
+    if (first == 0 || replica.logStartOffset() > first || epochsFrom < first) {
+      return false;
+    }
+    // Trimmed epochs are a sign of retention, which only the whole history of the policy rules out.
+    boolean needsProof = hasTrimmedEpochs(replica);
+    return topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
+        .allMatch(
+            policy ->
+                policy.value().asPolicies().contains("compact")
+                    && !policy.value().asPolicies().contains("delete")
+                    && (!needsProof || (policy.value().isKnown() && topic.isKnownSinceCreation())));
+  }
+
+  /**
+   * For the comparison: the offsets that one replica lacks in this way and another has. Trimmed
+   * leader epochs look like a log start that the leader has moved, so with them the verdict stays
+   * open only if a replica that is not behind has kept the lower start.
+   */
+  public static List<NotExamined> notes(List<Replica> replicas, TopicConfiguration topic) {
+    long lowest = replicas.stream().mapToLong(Replica::logStartOffset).min().orElse(0);
+    List<NotExamined> notes = new ArrayList<>();
+    for (Replica replica : replicas) {
+      if (replica.logStartOffset() > lowest && isUnexplained(replica, topic)) {
+        notes.add(
+            new NotExamined(
+                    replica.name(),
+                    "offsets " + lowest + " to " + (replica.logStartOffset() - 1),
+                    "no segment holds them, though another replica has them and compaction never removes the first segment; see whether files are missing in this copy"
+                        + (topic.areOwnSettingsKnown()
+                            ? ""
+                            : ". If the topic also has retention, add --config cleanup.policy=compact,delete"),
+                    !hasTrimmedEpochs(replica) || isContradicted(replica, replicas))
+                .withCause(NotExamined.Cause.ABSENT_OFFSETS));
+      }
+    }
+    return notes;
+  }
+
+  private static boolean hasTrimmedEpochs(Replica replica) {
+    return !replica.leaderEpochs().entries().isEmpty() || replica.fetched().isPresent();
+  }
+
+  private static boolean isContradicted(Replica replica, List<Replica> replicas) {
+    return replicas.stream()
+        .filter(other -> other.logStartOffset() < replica.logStartOffset())
+        .anyMatch(other -> other.logEndOffset() >= replica.logEndOffset());
+  }
+}

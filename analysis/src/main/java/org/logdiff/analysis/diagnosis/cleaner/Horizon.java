@@ -1,0 +1,22 @@
+package org.logdiff.analysis.diagnosis.cleaner;
+
+import java.util.OptionalLong;
+import org.logdiff.format.Internal;
+
+/** Where a batch's delete horizon lies at the time of a pass. */
+@Internal
+public enum Horizon {
+  /** The batch has none yet. */
+  UNSET,
+  /** Later than the pass. */
+  AHEAD,
+  /** At the time of the pass, or before it. */
+  PAST;
+
+  static Horizon of(OptionalLong deleteHorizonMs, long nowMs) {
+    if (deleteHorizonMs.isEmpty()) {
+      return UNSET;
+    }
+    return deleteHorizonMs.getAsLong() <= nowMs ? PAST : AHEAD;
+  }
+}

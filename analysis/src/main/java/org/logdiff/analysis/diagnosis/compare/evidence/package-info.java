@@ -1,0 +1,2 @@
+/** What the files and the witnesses show of a partition, as {@code PartitionEvidence}. */
+package org.logdiff.analysis.diagnosis.compare.evidence;

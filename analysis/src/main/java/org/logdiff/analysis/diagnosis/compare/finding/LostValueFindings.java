@@ -1,0 +1,125 @@
+package org.logdiff.analysis.diagnosis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.UncleanElection;
+import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.finding.Exhibits;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.Step;
+
+/** Findings that a replica lacks a value for no cleaner's reason, which another has. */
+public final class LostValueFindings {
+  private final PartitionContext context;
+  private final PartitionTransactions transactions;
+
+  LostValueFindings(PartitionContext context, PartitionTransactions transactions) {
+    this.context = context;
+    this.transactions = transactions;
+  }
+
+  Finding finding(ValueFindings.Case lost) throws IOException {
+    KeyEvaluation key = lost.difference().key();
+    ReplicaEvent event = lost.cause().event();
+    boolean isCutOff = event instanceof UncleanElection.Event;
+    Replica replica = context.replicas().get(lost.cause().replica());
+    Replica witness = context.replicas().get(lost.difference().holder());
+    long offset = lost.difference().offset();
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED, witness.name() + " has a value of the key at " + offset, null));
+    steps.addAll(reasons(context, lost));
+    return new FindingBuilder(
+            FindingKind.UNEXPLAINED_LOSS,
+            context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, key.history.hash, offset),
+            replica.name(),
+            replica.name()
+                + " lacks the record at offset "
+                + offset
+                + (isCutOff
+                    ? ": the record that had superseded it there was truncated"
+                    : event instanceof LostRange.Event range
+                        ? ", and has no batch from there to offset "
+                            + (range.goesOnAt() - 1)
+                            + ", as after the loss of a segment"
+                        : ", and nothing explains why"))
+        .event(
+            isCutOff
+                ? LifeEvent.TAIL_CUT_OFF
+                : event instanceof LostRange.Event ? LifeEvent.LOST_SEGMENT : LifeEvent.UNKNOWN)
+        .records(offset)
+        .confidence(Confidence.DERIVED)
+        .at(offset)
+        .key(new KeyEvidence(key.history.key()))
+        .producerId(key.producerAt(offset))
+        .reasoning(steps)
+        .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
+        .effects(new KeyView(key, context, transactions).effects())
+        .exhibits(
+            new Exhibits()
+                .batch(witness, offset, "the record that is lost")
+                .absence(replica, offset, "has no such record; its next batch is here")
+                .toList())
+        .picture(
+            new Pictures(context)
+                .record(offset, key.history.at(offset).mask(), "value of the key", true)
+                .next(offset)
+                .toPicture())
+        .build();
+  }
+
+  /** Why no deletion explains it. */
+  static List<Step> reasons(PartitionContext context, ValueFindings.Case lost) {
+    String name = context.name(lost.cause().replica());
+    if (lost.cause().event() instanceof LostRange.Event range && lost.explanation().inSync() < 0) {
+      return List.of(
+          new Step(
+              Confidence.OBSERVED,
+              name + " has no batch from there to " + (range.goesOnAt() - 1),
+              null),
+          new Step(
+              Confidence.DERIVED,
+              "compaction does not explain all the records that are missing there, so none of them proves a deletion",
+              "law V, 5.1 g"));
+    }
+    if (lost.explanation().inSync() >= 0) {
+      return List.of(
+          new Step(
+              Confidence.DERIVED,
+              context.name(lost.explanation().inSync())
+                  + " was in the ISR ever since that was written, by the cluster's metadata, and would have received a tombstone: nobody has deleted the key",
+              "law V, 5.1 d"));
+    }
+    if (lost.cause().event() instanceof UncleanElection.Event) {
+      return List.of(
+          new Step(
+              Confidence.DERIVED,
+              "no offset is free for a missed tombstone, and another leader was elected since: "
+                  + name
+                  + " compacted the value away because of a later one, which was then truncated",
+              "law V, 5.1 d"));
+    }
+    return List.of(
+        new Step(
+            Confidence.OBSERVED,
+            name
+                + " covers that offset, has no later record of the key, and no gap above it shows a deletion that others share",
+            null),
+        new Step(
+            Confidence.DERIVED,
+            "compaction removes a value only because of a later record of its key",
+            "law V, 5.1 g"));
+  }
+}

@@ -1,0 +1,230 @@
+package org.logdiff.analysis.diagnosis.compare.finding;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
+import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
+import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.diagnosis.compare.finding.LogStarts.Gap;
+import org.logdiff.analysis.diagnosis.compare.finding.LogStarts.Proof;
+import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.finding.Exhibits;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.walk.Batches;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.format.batch.SegmentCursor;
+
+/**
+ * Reports the replicas that lack the beginning of the log. A follower raises its log start to its
+ * leader's, and never fetches below it ({@code ReplicaFetcherThread.processPartitionData}, Kafka
+ * 4.2.1). So nothing heals such a replica, and its election deletes the records everywhere.
+ */
+public final class MissingBeginnings {
+  private final PartitionContext context;
+  private final List<Gap> gaps;
+
+  public MissingBeginnings(PartitionContext context, List<NotExamined> notes) throws IOException {
+    this.context = context;
+    gaps =
+        context.replicas().stream().mapToLong(Replica::logStartOffset).distinct().count() == 1
+            ? List.of()
+            : new LogStarts(context, notes).unexplained();
+  }
+
+  /** Whether {@link #addTo} needs the keys that differ. */
+  public boolean dependOnKeys() {
+    return gaps.stream().anyMatch(MissingBeginnings::dependsOnKeys);
+  }
+
+  private static boolean dependsOnKeys(Gap gap) {
+    return gap.proof() != Proof.NONE && gap.retention().isCompacted();
+  }
+
+  /** For each replica, the offset from which it should have the latest value of every key. */
+  public long[] dueFromOffsets() {
+    long[] offsets = context.ranges().stream().mapToLong(ReplicaRange::start).toArray();
+    gaps.stream()
+        .filter(MissingBeginnings::dependsOnKeys)
+        .forEach(gap -> offsets[context.replicas().indexOf(gap.replica())] = gap.firstKeptOffset());
+    return offsets;
+  }
+
+  public void addTo(PartitionDraft draft) throws IOException {
+    for (Gap gap : gaps) {
+      if (gap.proof() == Proof.NONE) {
+        if (!gap.retention().refusesDeleteRecords()) { // CompactedLogStart has noted the others
+          draft.addNotes(List.of(unknownRetention(gap)));
+        }
+        continue;
+      }
+      long keys = dependsOnKeys(gap) ? lackedKeys(gap, draft.differingKeys()) : 0;
+      if (keys > 0 || !dependsOnKeys(gap)) {
+        draft.addFindings(List.of(finding(gap, keys)));
+        draft.removeNotes(
+            CompactedLogStart.notes(context.replicas(), context.cluster().configuration()).stream()
+                .filter(note -> gap.replica().name().equals(note.replica()))
+                .toList());
+      }
+    }
+  }
+
+  private static NotExamined unknownRetention(Gap gap) {
+    return new NotExamined(
+        gap.replica().name(),
+        Offsets.named(gap.offsets()),
+        gap.holder().name()
+            + " still has them, and the retention that would explain this is not known; give the settings of the topic and the broker with --config",
+        false);
+  }
+
+  /**
+   * Row "only superseded values". Counts the values that neither a later record nor retention makes
+   * obsolete.
+   */
+  private long lackedKeys(Gap gap, DifferingKeys keys) throws IOException {
+    int holder = context.replicas().indexOf(gap.holder());
+    int own = context.replicas().indexOf(gap.replica());
+    Batches batches = new Batches(gap.holder(), gap.offsets().first());
+    SegmentCursor batch = batches.next();
+    long count = 0;
+    for (DifferingKeys.Key key : keys.listed()) {
+      long offset = key.valueOffsets().get(holder);
+      if (gap.offsets().contains(offset)
+          && key.valueOffsets().get(own) < 0
+          && isUndisputed(key, offset)) {
+        while (batch != null && batch.lastOffset() < offset) {
+          batch = batches.next();
+        }
+        count +=
+            batch != null && gap.retention().hasExpired(batch.maxTimestamp(), gap.atMs()) ? 0 : 1;
+      }
+    }
+    return count;
+  }
+
+  /** A value that another complete log has dropped may be one whose tombstone the holder missed. */
+  private boolean isUndisputed(DifferingKeys.Key key, long offset) {
+    return IntStream.range(0, context.replicas().size())
+        .noneMatch(
+            r ->
+                context.ranges().get(r).covers(offset)
+                    && !context.ranges().get(r).mayHide(offset, offset)
+                    && key.valueOffsets().get(r) < 0);
+  }
+
+  private Finding finding(Gap gap, long keys) throws IOException {
+    Replica replica = gap.replica();
+    FindingKind kind =
+        gap.proof() == Proof.PROVEN
+            ? FindingKind.MISSING_BEGINNING
+            : FindingKind.POSSIBLY_MISSING_BEGINNING;
+    boolean mayLackFiles = LogStarts.mayLackFiles(replica);
+    String offsets = Offsets.named(gap.offsets());
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            "the log starts at offset %d on %s, and at offset %d on %s"
+                .formatted(
+                    replica.logStartOffset(),
+                    replica.name(),
+                    gap.holder().logStartOffset(),
+                    gap.holder().name()),
+            null));
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            "with "
+                + gap.retention().presentSettings()
+                + ", no broker deletes all of these records yet",
+            "5.5"));
+    gap.earlier()
+        .ifPresent(
+            settings ->
+                steps.add(
+                    new Step(
+                        Confidence.OBSERVED,
+                        settings.inWords()
+                            + ", and each broker checks its retention at its own time",
+                        null)));
+    steps.add(
+        new Step(
+            Confidence.DERIVED,
+            "a follower adopts its leader's log start offset, and never fetches below its own",
+            "section 5"));
+    return new FindingBuilder(
+            kind,
+            context.fingerprint(kind, replica, null, replica.logStartOffset()),
+            replica.name(),
+            (mayLackFiles ? "the copy of " : "")
+                + replica.name()
+                + " lacks "
+                + offsets
+                + (keys == 0
+                    ? ""
+                    : keys == 1
+                        ? " (the latest value of 1 key)"
+                        : " (the latest values of " + keys + " keys)")
+                + ", which "
+                + gap.holder().name()
+                + " has. "
+                + cause(gap))
+        .confidence(gap.assumptions().isEmpty() ? Confidence.DERIVED : Confidence.INFERRED)
+        .among(gap.offsets().first(), List.of(gap.offsets()))
+        .reasoning(steps)
+        .assumptions(gap.assumptions())
+        .effects(
+            List.of(
+                new Effect(
+                    replica.name(),
+                    null,
+                    "once it has been the leader, no consumer gets " + offsets,
+                    List.of(replica.name()),
+                    null)))
+        .detail(
+            Detail.NONE
+                .with(Detail.Fact.FIRST_FILES_MAY_BE_UNCOPIED, mayLackFiles)
+                .with(Detail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
+                .with(Detail.Fact.RETENTION_MAY_BE_RAISED, gap.proof() == Proof.WITHOUT_HISTORY)
+                .with(Detail.Fact.REFUSES_DELETE_RECORDS, gap.retention().refusesDeleteRecords()))
+        .exhibits(
+            new Exhibits()
+                .batch(
+                    gap.holder(),
+                    gap.firstKeptOffset(),
+                    "the first of these records that the present settings keep")
+                .toList())
+        .build();
+  }
+
+  private static String cause(Gap gap) {
+    if (gap.retention().earlyDeletion().isPresent() && gap.proof() != Proof.EXPIRED) {
+      LogLine line = gap.retention().earlyDeletion().get();
+      return "Its retention deleted them although they were younger than retention.ms=%d (%s)"
+          .formatted(RetentionOfStart.retentionMsIn(line), line.place());
+    }
+    return switch (gap.proof()) {
+      case EXPIRED ->
+          "These records had expired, because "
+              + gap.earlier().orElseThrow().inWords()
+              + ", and each broker checks its retention at its own time";
+      case WITHOUT_HISTORY ->
+          "Either the retention was raised after these records had expired, which is harmless, or a short purge deleted them on only some brokers; the evidence has no history of the settings to tell";
+      case PROVEN, OPEN, NONE ->
+          (gap.retention().assumedSettings().isPresent() ? "The assumed" : "The present")
+              + " settings do not explain this"
+              + gap.earlier().map(settings -> ", but " + settings.inWords()).orElse("");
+    };
+  }
+}

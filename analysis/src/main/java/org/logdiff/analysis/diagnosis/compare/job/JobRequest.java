@@ -1,0 +1,18 @@
+package org.logdiff.analysis.diagnosis.compare.job;
+
+import java.util.List;
+import org.logdiff.analysis.evidence.bulk.LossOptions;
+import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.config.OperatorStatement;
+
+/** What of a {@code ComparisonRequest} bears on each partition; the components are told there. */
+public record JobRequest(
+    List<String> partitions,
+    int listedFindings,
+    LossOptions losses,
+    boolean exhibitBytes,
+    boolean manifest,
+    boolean itemized,
+    GivenConfig config,
+    boolean ignoresIds,
+    OperatorStatement statement) {}

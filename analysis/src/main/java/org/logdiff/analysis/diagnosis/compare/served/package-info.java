@@ -1,0 +1,2 @@
+/** Compares what the replicas serve to consumers, from their contents alone. */
+package org.logdiff.analysis.diagnosis.compare.served;

@@ -1,0 +1,189 @@
+package org.logdiff.analysis.diagnosis.transaction.health;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.diagnosis.transaction.InheritedTransactions;
+import org.logdiff.analysis.diagnosis.transaction.OpenAtLogEnd;
+import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
+import org.logdiff.analysis.diagnosis.transaction.ProducerEvents;
+import org.logdiff.analysis.diagnosis.transaction.TransactionLedger;
+import org.logdiff.analysis.diagnosis.transaction.health.OpenData.Sign;
+import org.logdiff.analysis.diagnosis.transaction.leaderless.RecentBatches;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.report.OffsetRange;
+
+/**
+ * Describes an open transaction from the batches that a comparison has collected, which saves a
+ * {@link TransactionPass} through the log.
+ *
+ * @param replica the number of the one that is described
+ * @param events the batches of transactions on all replicas, by offset
+ * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
+ */
+public record ComparedOpenData(
+    List<Replica> replicas, int replica, List<ProducerEvent> events, long firstBatchOffset) {
+
+  private static final int MOST_EARLIER_BATCHES = 1000;
+
+  /** -1 if the log has no marker. */
+  public long lastMarkerMs() {
+    return timeOf(before(Long.MAX_VALUE, ComparedOpenData::isMarker));
+  }
+
+  /**
+   * @param isPassed whether a cleaner has passed the transaction
+   */
+  public OpenData of(OpenAtLogEnd open, TransactionLedger ledger, boolean isPassed) {
+    Replica own = replicas.get(replica);
+    Predicate<ProducerEvent> isOwn = event -> event.producerId() == open.producerId();
+    List<ProducerEvent> data =
+        events
+            .subList(ProducerEvents.firstAbove(events, open.firstOffset() - 1), events.size())
+            .stream()
+            .filter(isOwn.and(event -> event.kind() == ProducerEvent.Kind.DATA))
+            .toList();
+    OpenData.Marker markerBefore =
+        before(open.firstOffset(), isOwn.and(ComparedOpenData::isMarker))
+            .map(
+                marker ->
+                    new OpenData.Marker(
+                        marker.firstOffset(),
+                        marker.producerEpoch(),
+                        marker.lastTimestamp(),
+                        marker.kind().isEnd() ? marker.kind() == ProducerEvent.Kind.COMMIT : null))
+            .orElse(null);
+    Set<Sign> signs =
+        OpenData.signsOfLog(
+            own,
+            own.segments().get(0).baseOffset(),
+            gapEnd(ledger, markerBefore, open),
+            open.firstOffset(),
+            open.lastOffset(),
+            markerBefore);
+    if (!open.hasData() && InheritedTransactions.mayBeOutdated(own)) {
+      signs.add(Sign.OUTDATED_SNAPSHOT);
+    }
+    if (isPassed) {
+      signs.add(Sign.CLEANER_PASSED);
+      if (data.stream().anyMatch(this::isKeptByCleaner)) {
+        signs.add(Sign.CLEANER_KEPT_RECORDS);
+      }
+    }
+    ProducerEvent first = data.isEmpty() ? null : data.get(0);
+    WriteTime last = timeAt(open.lastOffset(), open.lastTimestampMs());
+    return OpenData.uncounted(
+        open.producerId(),
+        first == null ? open.producerEpoch() : first.producerEpoch(),
+        open.producerEpoch(),
+        new OffsetRange(open.firstOffset(), open.lastOffset()),
+        open.hasData()
+            ? Math.max(
+                1, data.stream().filter(this::isHere).mapToLong(ProducerEvent::recordsCount).sum())
+            : 0,
+        first == null ? last : timeAt(first.firstOffset(), first.lastTimestamp()),
+        last,
+        markerBefore,
+        signs,
+        lastBatches(open, ledger));
+  }
+
+  private List<ProducerBatch> lastBatches(OpenAtLogEnd open, TransactionLedger ledger) {
+    Replica own = replicas.get(replica);
+    if (open.firstOffset() < own.logStartOffset()) {
+      return withDeletedBatches(own, open.producerId());
+    }
+    List<ProducerEvent> all = ledger.batchesOf(open.producerId());
+    int from =
+        Math.max(0, ProducerEvents.firstAbove(all, open.firstOffset() - 1) - MOST_EARLIER_BATCHES);
+    long start =
+        from > 0 ? all.get(from).firstOffset() : Math.max(own.logStartOffset(), firstBatchOffset);
+    RecentBatches recent =
+        new RecentBatches(
+            (after, before) ->
+                after + 1 < start || !ledger.gapsBetween(after, before, 1).isEmpty());
+    all.subList(
+            from, ProducerEvents.firstAbove(all, Math.max(open.firstOffset(), open.lastOffset())))
+        .forEach(
+            event -> recent.add(event, own.leaderEpochs().epochAt(event.firstOffset()).orElse(-1)));
+    return recent.finish();
+  }
+
+  /** A comparison begins at the log start, but the first segment may still have deleted batches. */
+  private static List<ProducerBatch> withDeletedBatches(Replica replica, long producerId) {
+    try {
+      return TransactionPass.over(replica, bytes -> {}).lastBatchesOf(producerId);
+    } catch (IOException e) {
+      return List.of(); // the report lists the files that could not be read
+    }
+  }
+
+  /** An offset after a gap, on the latest side of the data that has one; -1 without a gap. */
+  private long gapEnd(TransactionLedger ledger, OpenData.Marker markerBefore, OpenAtLogEnd open) {
+    Replica own = replicas.get(replica);
+    long after = Math.max(open.lastOffset(), own.logStartOffset() - 1);
+    if (!ledger.gapsBetween(after, own.logEndOffset(), 1).isEmpty()) {
+      return own.logEndOffset();
+    }
+    long from = markerBefore == null ? -1 : markerBefore.offset();
+    return ledger.gapsBetween(from, open.firstOffset(), 1).isEmpty() ? -1 : open.firstOffset();
+  }
+
+  /** A cleaner removes aborted records, so those that it has kept were committed. */
+  private boolean isKeptByCleaner(ProducerEvent data) {
+    return data.recordsCount() > 0
+        && IntStream.range(0, replicas.size())
+            .filter(r -> (data.mask() & 1 << r) != 0)
+            .anyMatch(r -> data.firstOffset() < replicas.get(r).cleanedTo().orElse(0));
+  }
+
+  private WriteTime timeAt(long offset, long timestampMs) {
+    return new WriteTime(
+        timestampMs,
+        timeOf(before(offset, ComparedOpenData::isMarker)),
+        hasLogAppendTime(offset)
+            ? timestampMs
+            : timeOf(
+                events.subList(ProducerEvents.firstAbove(events, offset), events.size()).stream()
+                    .filter(event -> isHere(event) && isMarker(event))
+                    .findFirst()));
+  }
+
+  private boolean hasLogAppendTime(long offset) {
+    try {
+      return new BatchLocator()
+          .holding(replicas.get(replica), offset)
+          .filter(batch -> batch.header().isLogAppendTime())
+          .isPresent();
+    } catch (IOException e) {
+      return false; // the report lists the files that could not be read
+    }
+  }
+
+  private Optional<ProducerEvent> before(long offset, Predicate<ProducerEvent> which) {
+    for (int i = ProducerEvents.firstAbove(events, offset - 1) - 1; i >= 0; i--) {
+      ProducerEvent event = events.get(i);
+      if (isHere(event) && which.test(event)) {
+        return Optional.of(event);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isHere(ProducerEvent event) {
+    return (event.mask() & 1 << replica) != 0;
+  }
+
+  private static boolean isMarker(ProducerEvent event) {
+    return event.kind().isEnd() || event.kind() == ProducerEvent.Kind.GRAVESTONE;
+  }
+
+  private static long timeOf(Optional<ProducerEvent> marker) {
+    return marker.map(ProducerEvent::lastTimestamp).orElse(-1L);
+  }
+}

@@ -1,2 +1,0 @@
-/** A transaction across partitions: what one has lost, its siblings may still know. */
-package org.logdiff.analysis.transaction.sibling;
