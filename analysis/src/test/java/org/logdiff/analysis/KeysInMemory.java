@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.repair.DisputedKey;
-import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.analysis.repair.SavedKeys;
+import org.logdiff.analysis.advice.repair.DisputedKey;
+import org.logdiff.analysis.advice.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.SavedKeys;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
 

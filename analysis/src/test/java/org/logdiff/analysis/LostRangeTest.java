@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Precondition;
+import org.logdiff.analysis.advice.repair.DisputedKey;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Precondition;
-import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /** A replica lacks the values of three consecutive keys. Each test has one row of the rule. */

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.repair.AnswerStore;
+import org.logdiff.analysis.advice.repair.Decision;
+import org.logdiff.analysis.advice.repair.Decisions;
+import org.logdiff.analysis.advice.repair.Gate;
+import org.logdiff.analysis.advice.repair.KeyChange;
+import org.logdiff.analysis.advice.repair.RepairScope;
+import org.logdiff.analysis.advice.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.ScopedPartition;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.KeyRepair;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.repair.AnswerStore;
-import org.logdiff.analysis.repair.Decision;
-import org.logdiff.analysis.repair.Decisions;
-import org.logdiff.analysis.repair.Gate;
-import org.logdiff.analysis.repair.KeyChange;
-import org.logdiff.analysis.repair.RepairScope;
-import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.analysis.report.PartitionReport;
 
 /** A rebuild that rests on a false proof loses nothing that cannot be put back. */

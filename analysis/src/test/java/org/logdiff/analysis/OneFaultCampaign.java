@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -21,7 +22,6 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.KafkaPartition;
 import org.logdiff.analysis.model.OneFault;
 import org.logdiff.analysis.model.TopicConfig;
-import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Verdict;
 

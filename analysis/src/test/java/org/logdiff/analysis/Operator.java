@@ -13,6 +13,18 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.AskedEntries;
+import org.logdiff.analysis.advice.plan.AskedKeys;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.FileAction;
+import org.logdiff.analysis.advice.plan.Note;
+import org.logdiff.analysis.advice.plan.Phase;
+import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.Precondition;
+import org.logdiff.analysis.advice.plan.SpaceAction;
+import org.logdiff.analysis.advice.plan.Target;
+import org.logdiff.analysis.advice.repair.DisputedKey;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.ExtraValues;
 import org.logdiff.analysis.model.Aftermath;
@@ -22,18 +34,6 @@ import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ModelTransaction;
 import org.logdiff.analysis.model.Outcome;
 import org.logdiff.analysis.model.RunningCluster;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.AskedEntries;
-import org.logdiff.analysis.plan.AskedKeys;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.FileAction;
-import org.logdiff.analysis.plan.Note;
-import org.logdiff.analysis.plan.Phase;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Precondition;
-import org.logdiff.analysis.plan.SpaceAction;
-import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.repair.DisputedKey;
 
 /**
  * Carries a plan out on the model, by its types and preconditions alone. An action whose

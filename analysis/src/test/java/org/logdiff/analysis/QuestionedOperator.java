@@ -13,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.words.Advice;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.Witnessed;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.format.disk.EvidenceView;
 

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.advice.plan.PartitionResult;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.repair.DisputedKey;
+import org.logdiff.analysis.advice.repair.RepairScope;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
-import org.logdiff.analysis.plan.PartitionResult;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.repair.DisputedKey;
-import org.logdiff.analysis.repair.RepairScope;
-import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.format.batch.Record;
 import org.logdiff.samples.Effort;
 

@@ -8,13 +8,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ActionType;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.repair.RepairScope;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ActionType;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.repair.RepairScope;
 
 /** When a plan asks although the diagnosis calls a replica correct (semantics.md, 5.10). */
 class SilenceTest {

@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ActionType;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Note;
+import org.logdiff.analysis.advice.plan.Precondition;
+import org.logdiff.analysis.advice.plan.Provision;
+import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.ReplicaWriter;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ActionType;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Note;
-import org.logdiff.analysis.plan.Precondition;
-import org.logdiff.analysis.plan.Provision;
-import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /**

@@ -1,22 +1,22 @@
 package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.logdiff.analysis.plan.ClusterAction.CATCH_UP;
-import static org.logdiff.analysis.plan.ClusterAction.COMPARE;
-import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
-import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
-import static org.logdiff.analysis.plan.ClusterAction.SAVE_COPIES;
+import static org.logdiff.analysis.advice.plan.ClusterAction.CATCH_UP;
+import static org.logdiff.analysis.advice.plan.ClusterAction.COMPARE;
+import static org.logdiff.analysis.advice.plan.ClusterAction.KEEP_STOPPED;
+import static org.logdiff.analysis.advice.plan.ClusterAction.REBUILD_ON_DISK;
+import static org.logdiff.analysis.advice.plan.ClusterAction.SAVE_COPIES;
 
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ActionType;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ActionType;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;

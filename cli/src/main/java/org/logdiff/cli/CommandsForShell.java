@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;

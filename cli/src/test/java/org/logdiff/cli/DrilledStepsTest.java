@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.plan.ActionType;
-import org.logdiff.analysis.plan.RescueStep;
-import org.logdiff.analysis.plan.RescueStep.ExportAction;
-import org.logdiff.analysis.plan.RescueStep.SalvageAction;
+import org.logdiff.analysis.advice.plan.ActionType;
+import org.logdiff.analysis.advice.plan.RescueStep;
+import org.logdiff.analysis.advice.plan.RescueStep.ExportAction;
+import org.logdiff.analysis.advice.plan.RescueStep.SalvageAction;
 import org.logdiff.brokers.drill.DrilledSteps;
 
 /**

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.Shell;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.samples.Samples;
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;

@@ -2,9 +2,9 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.format.Internal;
 
 /**

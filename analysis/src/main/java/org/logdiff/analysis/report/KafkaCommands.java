@@ -3,9 +3,9 @@ package org.logdiff.analysis.report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.advice.plan.words.KafkaTools;
+import org.logdiff.analysis.advice.plan.words.Shell;
 import org.logdiff.analysis.evidence.config.CompactionPause;
-import org.logdiff.analysis.plan.words.KafkaTools;
-import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.format.Internal;
 
 /** Commands of Kafka's own tools, to be pasted; {@code HOST:PORT} is to be filled in. */

@@ -2,10 +2,10 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.ReleasedRecords;
 
 /**
  * What to do about a partition as a whole.

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.format.Internal;
 
 /**

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.format.Internal;
 import org.logdiff.format.message.InternalTopic;
 

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.rescue;
 
 import java.util.Optional;
+import org.logdiff.analysis.advice.plan.Replacement;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
-import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.format.KafkaUuid;
 
 /** Which topic a salvaged directory is for, and the id that it gets. */

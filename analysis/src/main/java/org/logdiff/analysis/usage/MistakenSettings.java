@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Relief;
+import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
@@ -11,8 +13,6 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
-import org.logdiff.analysis.plan.Relief;
-import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
 
 /** Settings of retention that do not do what people expect of them. */

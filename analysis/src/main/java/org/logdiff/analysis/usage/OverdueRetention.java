@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Relief;
+import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
@@ -14,8 +16,6 @@ import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.witness.ConfigSetting;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
-import org.logdiff.analysis.plan.Relief;
-import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
 
 /**

@@ -1,12 +1,15 @@
 package org.logdiff.analysis.usage;
 
-import static org.logdiff.analysis.plan.NeededFact.RECORDS_HAVE_EXPIRED;
+import static org.logdiff.analysis.advice.plan.NeededFact.RECORDS_HAVE_EXPIRED;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.advice.plan.Note;
+import org.logdiff.analysis.advice.plan.Relief;
+import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
@@ -16,9 +19,6 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.SegmentRoll;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
-import org.logdiff.analysis.plan.Note;
-import org.logdiff.analysis.plan.Relief;
-import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
 

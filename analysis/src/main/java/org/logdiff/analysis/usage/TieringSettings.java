@@ -3,6 +3,8 @@ package org.logdiff.analysis.usage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.advice.plan.Relief;
+import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
@@ -13,8 +15,6 @@ import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.config.TopicConfiguration.InForce;
-import org.logdiff.analysis.plan.Relief;
-import org.logdiff.analysis.plan.SpaceAction;
 
 /** Settings under which a tiered topic keeps its segments on the broker's disk. */
 final class TieringSettings {

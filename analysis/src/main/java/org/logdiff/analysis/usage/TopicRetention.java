@@ -1,6 +1,6 @@
 package org.logdiff.analysis.usage;
 
-import static org.logdiff.analysis.plan.NeededFact.RECORDS_HAVE_EXPIRED;
+import static org.logdiff.analysis.advice.plan.NeededFact.RECORDS_HAVE_EXPIRED;
 
 import java.util.List;
 import java.util.stream.Stream;

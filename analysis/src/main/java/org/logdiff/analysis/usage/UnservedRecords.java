@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.advice.plan.Relief;
+import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
@@ -11,8 +13,6 @@ import org.logdiff.analysis.diagnosis.check.account.PartitionAccount;
 import org.logdiff.analysis.diagnosis.check.account.Reason.Status;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
-import org.logdiff.analysis.plan.Relief;
-import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ConfigValue;
-import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.NotExamined;
 
 /**

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.FileAction;
+import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.words.Advice;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.advice.repair.DisputedKeys;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.evidence.bulk.MemoryScratch;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.FileAction;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.repair.DisputedKeys;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

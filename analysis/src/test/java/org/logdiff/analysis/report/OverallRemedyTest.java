@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.analysis.plan.Planner;
 import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */

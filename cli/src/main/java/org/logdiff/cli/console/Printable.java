@@ -2,8 +2,8 @@ package org.logdiff.cli.console;
 
 import java.util.Optional;
 import org.jline.utils.WCWidth;
+import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.plan.words.Command;
 
 /**
  * Makes text from the evidence fit to be shown. Characters that a terminal would obey instead of

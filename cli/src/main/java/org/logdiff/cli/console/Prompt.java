@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.OutputArguments;
-import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.OutputArguments;
+import org.logdiff.analysis.advice.plan.words.Shell;
 
 /**
  * Decides how a hint is spelled in the shell. All sentences and commands are written for the

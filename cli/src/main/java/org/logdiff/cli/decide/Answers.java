@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.Decision;
-import org.logdiff.analysis.repair.Decisions;
-import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Decision;
+import org.logdiff.analysis.advice.repair.Decisions;
+import org.logdiff.analysis.advice.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.ScopedPartition;
 import org.logdiff.cli.output.decode.RecordDecoder;
 
 /** Reads what the operator has given: tables, lists, and directories of both. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.repair.Digests;
+import org.logdiff.analysis.advice.repair.Digests;
 
 /** Finds each key as the text of one column. */
 final class ColumnReading implements ListReading {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.Digests;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Digests;
 import org.logdiff.analysis.report.Words;
 
 /**

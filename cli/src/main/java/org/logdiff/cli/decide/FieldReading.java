@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.Digests;
+import org.logdiff.analysis.advice.repair.Digests;
 
 /**
  * Finds each key field by field. A cell that cannot be read may stand for any value of its field.

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.Copies;
+import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.ControlKeys;
-import org.logdiff.analysis.repair.Decisions;
-import org.logdiff.analysis.repair.ListCheck;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.ControlKeys;
+import org.logdiff.analysis.advice.repair.Decisions;
+import org.logdiff.analysis.advice.repair.ListCheck;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.decide.ListEntries.Answer;
 import org.logdiff.cli.output.decode.RecordDecoder;
 

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.Digests;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Digests;
 
 /** A column of a list, and the spelling in which it has the undisputed keys of a topic. */
 record ListColumn(ListLayout layout, int index, Spelling spelling) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.repair.Digests;
+import org.logdiff.analysis.advice.repair.Digests;
 
 /**
  * What one reading of a list says about the disputed keys. An absence counts only if it is certain.

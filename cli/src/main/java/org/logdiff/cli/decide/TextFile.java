@@ -19,7 +19,7 @@ import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
-import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.cli.file.InputText;
 
 /**

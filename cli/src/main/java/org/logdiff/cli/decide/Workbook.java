@@ -22,7 +22,7 @@ import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
-import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.cli.input.unpack.UnpackedSize;
 import org.logdiff.cli.output.text.Phrases;
 

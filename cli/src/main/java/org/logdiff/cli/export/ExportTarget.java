@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.logdiff.analysis.plan.ExportedFile;
+import org.logdiff.analysis.advice.plan.ExportedFile;
 import org.logdiff.analysis.rescue.Export;
 import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.cli.console.Console;

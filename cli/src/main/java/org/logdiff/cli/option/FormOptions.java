@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.plan.words.OutputArguments;
+import org.logdiff.analysis.advice.plan.words.OutputArguments;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;

@@ -1,6 +1,6 @@
 package org.logdiff.cli.risk;
 
-import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.live.state.OutageForecast;
 
 /**

@@ -1,13 +1,13 @@
 package org.logdiff.cli.risk;
 
 import java.util.List;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.output.json.EarlierFindingsJson;
 import org.logdiff.cli.output.json.GapJson;
 import org.logdiff.cli.output.json.Names;

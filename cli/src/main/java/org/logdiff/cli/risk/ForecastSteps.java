@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.words.Advice;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.advice.plan.words.Shell;
 import org.logdiff.live.Observation;
 
 /** The steps that pause or resume compaction, with each shell variable set before its first use. */

@@ -2,7 +2,7 @@ package org.logdiff.cli.risk;
 
 import java.io.IOException;
 import java.util.Comparator;
-import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;

@@ -3,7 +3,7 @@ package org.logdiff.cli.shell;
 import java.util.Collection;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;

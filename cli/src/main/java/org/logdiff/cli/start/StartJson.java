@@ -2,10 +2,10 @@ package org.logdiff.cli.start;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
-import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.readiness.Recovery;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.Finding;

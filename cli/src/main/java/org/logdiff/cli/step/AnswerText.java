@@ -4,9 +4,9 @@ import static org.logdiff.cli.step.ChangeText.keys;
 
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import org.logdiff.analysis.repair.AnswerCheck;
-import org.logdiff.analysis.repair.ListCheck;
-import org.logdiff.analysis.repair.TableCheck;
+import org.logdiff.analysis.advice.repair.AnswerCheck;
+import org.logdiff.analysis.advice.repair.ListCheck;
+import org.logdiff.analysis.advice.repair.TableCheck;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.decide.Answers;
 import org.logdiff.cli.decide.FilledTable;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
-import org.logdiff.analysis.repair.Decision;
-import org.logdiff.analysis.repair.Gate;
-import org.logdiff.analysis.repair.KeyChange;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.Decision;
+import org.logdiff.analysis.advice.repair.Gate;
+import org.logdiff.analysis.advice.repair.KeyChange;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.RecordDecoder;
 

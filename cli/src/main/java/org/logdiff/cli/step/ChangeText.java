@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.logdiff.analysis.repair.Decision;
-import org.logdiff.analysis.repair.KeyChange;
-import org.logdiff.analysis.repair.KeyChange.Concern;
-import org.logdiff.analysis.repair.KeyChange.Means;
-import org.logdiff.analysis.repair.Route;
-import org.logdiff.analysis.repair.Routes;
-import org.logdiff.analysis.repair.Ruling.Ground;
-import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.analysis.advice.repair.Decision;
+import org.logdiff.analysis.advice.repair.KeyChange;
+import org.logdiff.analysis.advice.repair.KeyChange.Concern;
+import org.logdiff.analysis.advice.repair.KeyChange.Means;
+import org.logdiff.analysis.advice.repair.Route;
+import org.logdiff.analysis.advice.repair.Routes;
+import org.logdiff.analysis.advice.repair.Ruling.Ground;
+import org.logdiff.analysis.advice.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.ScopedPartition;
 import org.logdiff.cli.output.text.Phrases;
 
 /**

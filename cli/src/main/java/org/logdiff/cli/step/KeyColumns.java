@@ -3,7 +3,7 @@ package org.logdiff.cli.step;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.decide.KeyFields;
 import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.RecordDecoder;

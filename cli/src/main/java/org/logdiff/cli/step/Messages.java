@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.repair.Decision;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.Decision;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
 import org.logdiff.cli.writer.Row;

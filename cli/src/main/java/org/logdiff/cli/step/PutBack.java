@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.Decision;
-import org.logdiff.analysis.repair.Decisions;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Decision;
+import org.logdiff.analysis.advice.repair.Decisions;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.output.key.KeyArgument;
 

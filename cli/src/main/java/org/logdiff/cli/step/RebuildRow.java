@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.repair.Rebuild;
-import org.logdiff.analysis.repair.RepairScope;
-import org.logdiff.analysis.repair.Ruling;
+import org.logdiff.analysis.advice.repair.Rebuild;
+import org.logdiff.analysis.advice.repair.RepairScope;
+import org.logdiff.analysis.advice.repair.Ruling;
 
 /**
  * What a script carries for the gate about a partition that it rebuilds.

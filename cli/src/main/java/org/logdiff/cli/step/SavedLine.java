@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
-import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.repair.AddedPartitions;
-import org.logdiff.analysis.repair.BadInput;
-import org.logdiff.analysis.repair.Decisions;
-import org.logdiff.analysis.repair.RepairScope;
-import org.logdiff.analysis.repair.Route;
-import org.logdiff.analysis.repair.Ruling;
-import org.logdiff.analysis.repair.SavedKey;
-import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.analysis.advice.repair.AddedPartitions;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Decisions;
+import org.logdiff.analysis.advice.repair.RepairScope;
+import org.logdiff.analysis.advice.repair.Route;
+import org.logdiff.analysis.advice.repair.Ruling;
+import org.logdiff.analysis.advice.repair.SavedKey;
+import org.logdiff.analysis.advice.repair.ScopedPartition;
 import org.logdiff.format.message.InternalTopic;
 
 /**

@@ -1,11 +1,11 @@
 package org.logdiff.cli.txns;
 
 import java.util.List;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.transaction.health.Figures;
 import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
-import org.logdiff.analysis.plan.Result;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;

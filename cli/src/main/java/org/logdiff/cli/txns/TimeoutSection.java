@@ -2,10 +2,10 @@ package org.logdiff.cli.txns;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.Shell;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortedData;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.text.Page;

@@ -1,7 +1,7 @@
 package org.logdiff.cli.txns;
 
 import java.util.List;
-import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.Seen;

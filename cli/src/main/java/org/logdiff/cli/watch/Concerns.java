@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;

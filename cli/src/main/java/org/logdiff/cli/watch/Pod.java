@@ -2,8 +2,8 @@ package org.logdiff.cli.watch;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.Shell;
 
 /**
  * Where {@code watch} runs in Kubernetes, as deploy/templates/watch.yaml tells it.

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.OutagePlanner;
+import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.diagnosis.assess.Placement;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.OutagePlanner;
-import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.live.Observation;
 import org.logdiff.live.Scope;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.analysis.advice.repair.DisputedKey;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;

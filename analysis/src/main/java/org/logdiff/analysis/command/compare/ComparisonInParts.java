@@ -3,8 +3,8 @@ package org.logdiff.analysis.command.compare;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
-import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.format.TopicPartition;
 

@@ -2,7 +2,7 @@ package org.logdiff.analysis.command.compare;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /**

@@ -3,7 +3,7 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.console.GivenInputs;

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 
 /** The repairs that are left on a cluster that refuses reassignments. */

@@ -6,13 +6,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Operation;
+import org.logdiff.analysis.advice.plan.Phase;
+import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Operation;
-import org.logdiff.analysis.plan.Phase;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Target;
 
 /** What postponed.sh needs to know of a plan, to leave some partitions for a later round. */
 record Postponable(Plan plan) {

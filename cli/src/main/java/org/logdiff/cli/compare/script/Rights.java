@@ -2,8 +2,8 @@ package org.logdiff.cli.compare.script;
 
 import java.util.Set;
 import java.util.TreeSet;
+import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.plan.ClusterAction;
 
 /** The ACLs that a script needs beside DescribeConfigs on its topics; rights.sh tries them. */
 final class Rights {

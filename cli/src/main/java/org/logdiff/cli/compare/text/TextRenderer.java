@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;

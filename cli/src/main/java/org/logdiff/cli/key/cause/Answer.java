@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
-import org.logdiff.analysis.plan.words.Command;
 
 /** An answer in whole sentences, for the text and the JSON alike. */
 public final class Answer {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.deletion.StoredKey;
@@ -14,7 +15,6 @@ import org.logdiff.analysis.deletion.Write;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.plan.words.Command;
 
 /** Adds to the answer about a key that read_committed consumers stop before its latest record. */
 public final class StableOffsetWords {

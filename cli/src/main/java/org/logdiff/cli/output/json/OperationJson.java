@@ -3,9 +3,9 @@ package org.logdiff.cli.output.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.plan.Nodes;
-import org.logdiff.analysis.plan.Operation;
-import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.advice.plan.Nodes;
+import org.logdiff.analysis.advice.plan.Operation;
+import org.logdiff.analysis.advice.plan.words.Advice;
 
 /**
  * A start, a stop or a wait of a step.

@@ -2,10 +2,10 @@ package org.logdiff.cli.output.monitoring;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.plan.Plan;
-import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.ComparisonSummary;

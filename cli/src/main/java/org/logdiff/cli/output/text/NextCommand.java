@@ -2,9 +2,9 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.advice.plan.words.Shell;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
-import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.Shell;
 
 /**
  * The command that answers what a reader asks next, after a comparison.

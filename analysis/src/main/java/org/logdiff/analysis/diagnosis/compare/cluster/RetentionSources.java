@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.NeededFact.Source;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention.Period;
@@ -15,7 +16,6 @@ import org.logdiff.analysis.diagnosis.compare.logged.LoggedRetention;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
-import org.logdiff.analysis.plan.NeededFact.Source;
 
 /**
  * Works out a partition's delete.retention.ms over time, and the source of each value.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
-import org.logdiff.analysis.plan.NeededFact;
+import org.logdiff.analysis.advice.plan.NeededFact;
 
 /**
  * The values that a topic's {@code delete.retention.ms} had over time, on any broker with a

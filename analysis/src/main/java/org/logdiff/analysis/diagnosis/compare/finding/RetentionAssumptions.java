@@ -1,10 +1,10 @@
 package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.NeededFact.Source;
 import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.plan.NeededFact.Source;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 

@@ -18,12 +18,12 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.WrittenLogs;
+import org.logdiff.analysis.advice.plan.Action;
+import org.logdiff.analysis.advice.plan.ActionType;
+import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Note;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.config.GivenConfig;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.ActionType;
-import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Note;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 
 /**

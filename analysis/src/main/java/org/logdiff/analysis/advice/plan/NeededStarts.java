@@ -1,0 +1,79 @@
+package org.logdiff.analysis.advice.plan;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
+
+/** The starts of brokers that a plan has, or cannot do without. Its alternatives do not count. */
+public record NeededStarts(Plan plan) {
+  private static final Set<Operation.Type> STARTS =
+      EnumSet.of(
+          Operation.Type.START, Operation.Type.START_IN_ORDER, Operation.Type.START_WHEN_SAFE);
+
+  /** Whether a step starts a broker, or changes something through the running cluster. */
+  public boolean mayExist() {
+    return plan.actions().stream().anyMatch(NeededStarts::changesCluster);
+  }
+
+  /** Whether a step starts this broker. */
+  public boolean include(Broker broker) {
+    return plan.actions().stream()
+        .flatMap(action -> action.operations().stream())
+        .filter(operation -> STARTS.contains(operation.type()))
+        .anyMatch(operation -> operation.nodes().brokers().stream().anyMatch(broker::isSame));
+  }
+
+  /** Whether some step cannot be done while this broker is down. */
+  public boolean includeIfDown(Broker broker) {
+    return !WholeBrokerPlanner.has(plan, Set.of(ClusterAction.KEEP_STOPPED), broker)
+        && plan.actions().stream()
+            .filter(NeededStarts::changesCluster)
+            .anyMatch(action -> needs(action, broker));
+  }
+
+  /**
+   * The brokers that get a replica by reassignment, and whose files fit both a running and a
+   * crashed broker. The plan does not start them, so their start is not simulated.
+   */
+  public List<Broker> leftToOperator() {
+    return plan.actions().stream()
+        .filter(action -> action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
+        .filter(
+            action ->
+                action.targets(Provision.BROKER_MAY_BE_STOPPED).stream()
+                    .anyMatch(
+                        each ->
+                            each.assessment().placement().presenceOf(action.broker())
+                                == Presence.UNKNOWN))
+        .map(Action::broker)
+        .distinct()
+        .filter(broker -> !include(broker))
+        .toList();
+  }
+
+  private static boolean changesCluster(Action action) {
+    return action.type() instanceof ClusterAction
+        && action.type().effect() != ActionType.Effect.NONE;
+  }
+
+  private static boolean needs(Action action, Broker broker) {
+    boolean needsAll =
+        action.type() == ClusterAction.WIDEN_ISR
+            || action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+            || action.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR);
+    return action.assessments().stream()
+        .filter(partition -> holds(broker, partition))
+        .map(Assessment::placement)
+        .anyMatch(placement -> needsAll || placement.leader() < 0 || !placement.isOutOfIsr(broker));
+  }
+
+  private static boolean holds(Broker broker, Assessment partition) {
+    Placement placement = partition.placement();
+    return (broker.nodeId() != null && placement.replicas().contains(broker.nodeId()))
+        || partition.replicas().stream().anyMatch(replica -> broker.isSame(replica.broker()));
+  }
+}

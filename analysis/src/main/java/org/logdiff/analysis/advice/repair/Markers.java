@@ -1,0 +1,47 @@
+package org.logdiff.analysis.advice.repair;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.format.disk.EvidenceView;
+
+/** The transaction markers of one replica. A producer's next marker decides each of its records. */
+final class Markers {
+  /** Twice the marker's offset, plus one for a COMMIT. */
+  private final Map<Long, long[]> byProducer = new HashMap<>();
+
+  Markers(EvidenceView view, Path replica, LongConsumer offsets, Collection<String> gaps) {
+    Map<Long, LongStream.Builder> found = new HashMap<>();
+    ReplicaRecords.readMarkers(
+        view,
+        replica,
+        marker -> {
+          offsets.accept(marker.record().offset());
+          found
+              .computeIfAbsent(marker.batch().producerId(), any -> LongStream.builder())
+              .add(
+                  2 * marker.record().offset()
+                      + (marker.control().orElseThrow().type().commitsTransaction() ? 1 : 0));
+        },
+        gaps);
+    found.forEach((producer, markers) -> byProducer.put(producer, markers.build().toArray()));
+  }
+
+  Explained.Outcome outcomeOf(Item.LogRecord data) {
+    if (!data.batch().isTransactional()) {
+      return Explained.Outcome.NONE;
+    }
+    long[] markers = byProducer.getOrDefault(data.batch().producerId(), new long[0]);
+    int next = -Arrays.binarySearch(markers, 2 * data.record().offset()) - 1;
+    if (next == markers.length) {
+      return Explained.Outcome.OPEN;
+    }
+    return markers[next] % 2 == 1 ? Explained.Outcome.COMMITTED : Explained.Outcome.ABORTED;
+  }
+}

@@ -1,0 +1,116 @@
+package org.logdiff.analysis.advice.repair;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.logdiff.analysis.inspect.Detail;
+import org.logdiff.analysis.inspect.Inspection;
+import org.logdiff.analysis.inspect.InspectionListener;
+import org.logdiff.analysis.inspect.InspectionRequest;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
+
+/** Hands on the records of one replica that a selection asks for, and notes what may hide some. */
+public final class ReplicaRecords implements InspectionListener {
+  private final Consumer<Item.LogRecord> records;
+  private final Collection<String> gaps;
+  private final boolean wantsMarkers;
+
+  private ReplicaRecords(
+      Consumer<Item.LogRecord> records, Collection<String> gaps, boolean wantsMarkers) {
+    this.wantsMarkers = wantsMarkers;
+    this.records = records;
+    this.gaps = gaps;
+  }
+
+  /**
+   * @param explains whether the outcomes of transactions are wanted, for two more passes
+   * @param gaps is told of what could not be read
+   */
+  public static void read(
+      EvidenceView view,
+      Path directory,
+      Selection selection,
+      boolean explains,
+      Consumer<Item.LogRecord> records,
+      Collection<String> gaps) {
+    new ReplicaRecords(records, gaps, false).run(view, directory, selection, explains);
+  }
+
+  /** Hands on the COMMIT and ABORT markers instead. */
+  public static void readMarkers(
+      EvidenceView view,
+      Path directory,
+      Consumer<Item.LogRecord> markers,
+      Collection<String> gaps) {
+    new ReplicaRecords(markers, gaps, true).run(view, directory, Selection.ALL, false);
+  }
+
+  private void run(EvidenceView view, Path directory, Selection selection, boolean explains) {
+    Inspection.run(
+        view,
+        new InspectionRequest(
+            List.of(directory.toString()),
+            selection,
+            Detail.RECORDS,
+            Optional.empty(),
+            selection.key().isPresent(), // those of internal topics are found as they are shown
+            false,
+            false,
+            explains,
+            Optional.empty()),
+        this);
+  }
+
+  public static Selection of(
+      long firstOffset, long lastOffset, Optional<KeyFilter> key, OptionalLong producerId) {
+    Selection all = Selection.ALL;
+    return new Selection(
+        firstOffset,
+        lastOffset,
+        all.fromMs(),
+        all.toMs(),
+        key,
+        producerId,
+        all.producerEpoch(),
+        all.leaderEpoch(),
+        all.kinds(),
+        all.grep(),
+        all.limit(),
+        false,
+        false,
+        false);
+  }
+
+  @Override
+  public void found(Item item) {
+    if (item instanceof Item.LogRecord record) {
+      if (wantsMarkers
+          ? record.control().filter(control -> control.type().isEndTransaction()).isPresent()
+          : record.control().isEmpty() && record.record().key().isPresent()) {
+        records.accept(record);
+      }
+    } else if (item instanceof Item.Damaged
+        || item instanceof Item.BatchTrouble
+        || item instanceof Item.UnrecognisedBatch) {
+      gaps.add(
+          Shown.path(item.file()) + ": has batches that cannot be read; logdiff check tells where");
+    }
+  }
+
+  @Override
+  public boolean wantsMore() {
+    return true;
+  }
+
+  @Override
+  public void failed(String complaint) {
+    gaps.add(complaint);
+  }
+}

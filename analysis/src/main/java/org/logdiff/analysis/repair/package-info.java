@@ -1,5 +1,0 @@
-/**
- * Saves the disputed keys, and decides what a repair may do with them. Every rebuild and write of a
- * script passes {@link org.logdiff.analysis.repair.Gate}.
- */
-package org.logdiff.analysis.repair;
