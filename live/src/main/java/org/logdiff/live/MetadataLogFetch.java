@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.logdiff.analysis.collect.MetadataWithoutSecrets;
+import org.logdiff.analysis.command.collect.MetadataWithoutSecrets;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.EvidenceView;

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.logdiff.analysis.collect.ArchiveSink;
+import org.logdiff.analysis.command.collect.ArchiveSink;
 
 /** A tar archive in one zstd frame. Unless it is finished, every reader finds it cut short. */
 public final class TarZst implements ArchiveSink {

@@ -2,8 +2,8 @@ package org.logdiff.cli.command;
 
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
-import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.logdiff.analysis.rescue.RecordSink;
+import org.logdiff.analysis.command.export.RecordSink;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordBatchHeader;

@@ -2,7 +2,7 @@ package org.logdiff.cli.export;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.rescue.SaveReport;
+import org.logdiff.analysis.command.export.SaveReport;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 

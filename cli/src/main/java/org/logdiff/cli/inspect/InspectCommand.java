@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.command.compare.HeldReplicas;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.inspect.Detail;

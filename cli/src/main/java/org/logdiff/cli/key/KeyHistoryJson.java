@@ -1,7 +1,7 @@
 package org.logdiff.cli.key;
 
 import java.util.List;
-import org.logdiff.analysis.deletion.KeyDiagnosis;
+import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerJson;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.transaction.ComparedIndexes;
 import org.logdiff.analysis.evidence.replica.Replica.AbortedIn;

@@ -3,7 +3,7 @@ package org.logdiff.cli.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.cli.console.ProgressLine;

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.evidence.replica.select.Glob;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogSteps;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.evidence.witness.CoordinatorEntry;

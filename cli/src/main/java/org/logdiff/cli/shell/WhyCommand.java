@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;

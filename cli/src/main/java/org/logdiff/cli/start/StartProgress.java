@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.readiness.StartListener;
+import org.logdiff.analysis.command.start.StartListener;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.console.Console;

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.logdiff.analysis.command.usage.UsageReport;
+import org.logdiff.analysis.command.usage.UsageReport.Topic;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.usage.UsageReport;
-import org.logdiff.analysis.usage.UsageReport.Topic;
 import org.logdiff.cli.output.monitoring.Metrics;
 
 /** A broker's usage in Prometheus' text format, by topic: partitions would be too many series. */

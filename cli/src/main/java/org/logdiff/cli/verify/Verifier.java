@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.command.compare.HeldReplicas;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.output.json.ToolJson;

@@ -36,7 +36,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.logdiff.analysis.usage.DirectoryUsage.Records;
+import org.logdiff.analysis.command.usage.DirectoryUsage.Records;
 
 /** The leaders of a running cluster. Each client is created when it is first needed. */
 final class KafkaLeaders implements Leaders {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.analysis.usage.DirectoryUsage.Records;
+import org.logdiff.analysis.command.usage.DirectoryUsage.Records;
 
 /** One log for each topic, in memory. {@code KeyWriterIT} has the same races on a real broker. */
 public final class ModelLeaders implements Leaders {

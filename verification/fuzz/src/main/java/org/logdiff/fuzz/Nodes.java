@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.command.start.MetadataVersions;
+import org.logdiff.analysis.command.start.StartRequest;
+import org.logdiff.analysis.command.start.Starts;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.readiness.MetadataVersions;
-import org.logdiff.analysis.readiness.StartRequest;
-import org.logdiff.analysis.readiness.Starts;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

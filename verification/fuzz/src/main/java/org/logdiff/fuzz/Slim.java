@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.collect.CollectRequest;
-import org.logdiff.analysis.collect.SlimCollector;
+import org.logdiff.analysis.command.collect.CollectRequest;
+import org.logdiff.analysis.command.collect.SlimCollector;
+import org.logdiff.analysis.command.start.MetadataVersions;
+import org.logdiff.analysis.command.start.StartRequest;
+import org.logdiff.analysis.command.start.Starts;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.evidence.replica.slim.SpanMap;
-import org.logdiff.analysis.readiness.MetadataVersions;
-import org.logdiff.analysis.readiness.StartRequest;
-import org.logdiff.analysis.readiness.Starts;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.deletion.KeyAnswer;
+import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 
 /** An answer in whole sentences, for the text and the JSON alike. */

@@ -2,10 +2,10 @@ package org.logdiff.cli.key.cause;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.deletion.KeyAnswer;
-import org.logdiff.analysis.deletion.KeyDiagnosis;
-import org.logdiff.analysis.deletion.StoredKey;
-import org.logdiff.analysis.deletion.Write;
+import org.logdiff.analysis.command.key.KeyAnswer;
+import org.logdiff.analysis.command.key.KeyDiagnosis;
+import org.logdiff.analysis.command.key.StoredKey;
+import org.logdiff.analysis.command.key.Write;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;

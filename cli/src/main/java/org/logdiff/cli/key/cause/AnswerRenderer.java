@@ -2,8 +2,8 @@ package org.logdiff.cli.key.cause;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.deletion.KeyAnswer;
-import org.logdiff.analysis.deletion.StoredKey;
+import org.logdiff.analysis.command.key.KeyAnswer;
+import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.key.KeyDisclosure;

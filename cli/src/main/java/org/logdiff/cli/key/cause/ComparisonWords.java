@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.Shell;
-import org.logdiff.analysis.deletion.KeyCause;
+import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;

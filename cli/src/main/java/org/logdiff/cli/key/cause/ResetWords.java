@@ -2,12 +2,12 @@ package org.logdiff.cli.key.cause;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.deletion.CommitTrail;
-import org.logdiff.analysis.deletion.GroupOffset;
-import org.logdiff.analysis.deletion.GroupOffset.Origin;
-import org.logdiff.analysis.deletion.KeyAnswer;
-import org.logdiff.analysis.deletion.KeyCause;
-import org.logdiff.analysis.deletion.Write;
+import org.logdiff.analysis.command.key.CommitTrail;
+import org.logdiff.analysis.command.key.GroupOffset;
+import org.logdiff.analysis.command.key.GroupOffset.Origin;
+import org.logdiff.analysis.command.key.KeyAnswer;
+import org.logdiff.analysis.command.key.KeyCause;
+import org.logdiff.analysis.command.key.Write;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.internal.OffsetCommitRecord;

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.Shell;
-import org.logdiff.analysis.deletion.KeyAnswer;
-import org.logdiff.analysis.deletion.KeyCause;
-import org.logdiff.analysis.deletion.KeyDiagnosis;
-import org.logdiff.analysis.deletion.TopicFacts;
+import org.logdiff.analysis.command.key.KeyAnswer;
+import org.logdiff.analysis.command.key.KeyCause;
+import org.logdiff.analysis.command.key.KeyDiagnosis;
+import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.privacy.Shown;
 

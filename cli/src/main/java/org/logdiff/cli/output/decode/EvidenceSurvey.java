@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.command.compare.HeldReplicas;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.command.compare.HeldReplicas;
 import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.disk.EvidenceView;

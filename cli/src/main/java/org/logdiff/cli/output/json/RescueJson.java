@@ -9,14 +9,14 @@ import org.logdiff.analysis.advice.plan.RescuePlan;
 import org.logdiff.analysis.advice.plan.RescueStep;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.command.export.ExportReport;
+import org.logdiff.analysis.command.export.Hole;
+import org.logdiff.analysis.command.export.TopicExportReport;
+import org.logdiff.analysis.command.export.UnendedTransaction;
+import org.logdiff.analysis.command.salvage.SalvageReport;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.rescue.ExportReport;
-import org.logdiff.analysis.rescue.Hole;
-import org.logdiff.analysis.rescue.SalvageReport;
-import org.logdiff.analysis.rescue.TopicExportReport;
-import org.logdiff.analysis.rescue.UnendedTransaction;
 import org.logdiff.cli.console.GivenInputs;
 
 /** What {@code export} and {@code salvage} report. */

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.logdiff.analysis.command.export.Hole;
+import org.logdiff.analysis.command.export.UnendedTransaction;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.rescue.Hole;
-import org.logdiff.analysis.rescue.UnendedTransaction;
 
 /** The lines that the reports of {@code export} and {@code salvage} have in common. */
 public final class RescueLines {

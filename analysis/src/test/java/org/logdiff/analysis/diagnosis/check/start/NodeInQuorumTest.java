@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.command.start.MetadataVersions;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
-import org.logdiff.analysis.readiness.MetadataVersions;
 
 /** What the metadata log says about one node: its place among the voters, and its release. */
 class NodeInQuorumTest {

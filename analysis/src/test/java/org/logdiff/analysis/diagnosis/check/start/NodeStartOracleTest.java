@@ -17,14 +17,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.command.start.MetadataVersions;
+import org.logdiff.analysis.command.start.StartReport;
+import org.logdiff.analysis.command.start.StartRequest;
+import org.logdiff.analysis.command.start.Starts;
 import org.logdiff.analysis.diagnosis.cleaner.BrokerVersion;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.model.RamDirectory;
-import org.logdiff.analysis.readiness.MetadataVersions;
-import org.logdiff.analysis.readiness.StartReport;
-import org.logdiff.analysis.readiness.StartRequest;
-import org.logdiff.analysis.readiness.Starts;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 

@@ -1,2 +1,0 @@
-/** Writes slim copies of log dirs: see docs/reference/slim-copies.md. */
-package org.logdiff.analysis.collect;

@@ -1,0 +1,182 @@
+package org.logdiff.analysis.command.start;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.check.account.Balance;
+import org.logdiff.analysis.diagnosis.check.account.Conclusion;
+import org.logdiff.analysis.diagnosis.check.account.Reason;
+import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.MetadataCopy;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What brokers do when they start.
+ *
+ * @param quorum the metadata logs of all nodes that were given
+ * @param otherErrors what the comparison has found on the brokers beside
+ * @param failures what was asked for and could not be done
+ * @param partitions the partitions and log dirs that have findings
+ * @param areRecordsRead false if only the loading was simulated
+ * @param areReplicasCompared whether other brokers' replicas were compared with these
+ */
+public record StartReport(
+    long atMs,
+    List<StartedBroker> brokers,
+    List<MetadataCopy> quorum,
+    List<ReplicaError> otherErrors,
+    List<String> failures,
+    List<NotExamined> notExamined,
+    List<PartitionFacts> partitions,
+    boolean areRecordsRead,
+    boolean areReplicasCompared) {
+  public StartReport {
+    partitions = List.copyOf(partitions);
+    brokers = List.copyOf(brokers);
+    quorum = List.copyOf(quorum);
+    otherErrors = List.copyOf(otherErrors);
+    failures = List.copyOf(failures);
+    notExamined = List.copyOf(notExamined);
+  }
+
+  /** Whether they can be started. */
+  public enum Answer {
+    NOT_SAFE,
+    UNDETERMINED,
+    SAFE
+  }
+
+  /**
+   * One broker.
+   *
+   * @param logs as each would be loaded if the process lived that long
+   * @param findings of the start, the gravest first
+   * @param replicaErrors what is wrong with its replicas, whether it starts or not
+   * @param balances for each directory, the offsets that the broker serves after the start, and why
+   *     it does not serve the others
+   * @param absent the partitions that are assigned to it, and for which it creates an empty log
+   * @param uncheckedElections the partitions whose election cannot be judged without more files
+   */
+  public record StartedBroker(
+      String name,
+      boolean processStarts,
+      List<StartedLogDir> logDirs,
+      List<LoadedLog> logs,
+      List<Finding> findings,
+      List<ReplicaError> replicaErrors,
+      List<Balance> balances,
+      List<TopicPartition> absent,
+      List<TopicPartition> uncheckedElections) {
+    public StartedBroker {
+      logDirs = List.copyOf(logDirs);
+      logs = List.copyOf(logs);
+      findings = findings.stream().sorted(PartitionReport.ORDER).toList();
+      replicaErrors = List.copyOf(replicaErrors);
+      balances = List.copyOf(balances);
+      absent = List.copyOf(absent);
+    }
+
+    /** The same broker with other findings and errors. */
+    public StartedBroker with(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
+      return new StartedBroker(
+          name,
+          processStarts,
+          logDirs,
+          logs,
+          otherFindings,
+          otherErrors,
+          balances,
+          absent,
+          uncheckedElections);
+    }
+
+    /**
+     * The same broker without its known findings. All offsets that rule out a green answer have a
+     * finding, so the remaining findings decide.
+     */
+    public StartedBroker accepting(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
+      if (otherFindings.size() == findings.size() && otherErrors.size() == replicaErrors.size()) {
+        return this;
+      }
+      return new StartedBroker(
+          name,
+          processStarts,
+          logDirs,
+          logs,
+          otherFindings,
+          otherErrors,
+          balances.stream()
+              .map(
+                  balance ->
+                      balance.with(
+                          entry ->
+                              entry.status().isOpen()
+                                  ? entry.judged(Reason.Status.ACCEPTED)
+                                  : entry))
+              .toList(),
+          absent,
+          uncheckedElections);
+    }
+
+    /**
+     * Whether records, markers or committed offsets may drop out that the evidence does not account
+     * for, or files disagree.
+     */
+    public boolean hasUnaccountedRecords() {
+      return findings.stream()
+          .anyMatch(
+              finding ->
+                  finding.kind() == FindingKind.UNACCOUNTED_RECORDS
+                      || finding.kind() == FindingKind.FILES_DISAGREE
+                      || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS
+                      || finding.kind() == FindingKind.START_SKIPS_MARKER);
+    }
+
+    /** Whether the start itself does harm, or fails. */
+    public boolean mustNotStart() {
+      return findings.stream().anyMatch(finding -> finding.kind().severity() == Severity.ERROR);
+    }
+  }
+
+  /** An error of the comparison. */
+  public record ReplicaError(String partition, Finding finding, boolean isOfPreferredLeader) {}
+
+  /** One of its log dirs. */
+  public record StartedLogDir(Path path, boolean wasCleanShutdown, boolean goesOffline) {}
+
+  /** The same report with other forms of its brokers. */
+  StartReport with(List<StartedBroker> others) {
+    return new StartReport(
+        atMs,
+        others,
+        quorum,
+        otherErrors,
+        failures,
+        notExamined,
+        partitions,
+        areRecordsRead,
+        areReplicasCompared);
+  }
+
+  public Answer answer() {
+    Conclusion conclusion =
+        Conclusion.of(
+            brokers.stream().flatMap(broker -> broker.balances().stream()).toList(),
+            notExamined,
+            brokers.stream()
+                .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty()));
+    if (conclusion.hasError()) {
+      return Answer.NOT_SAFE;
+    }
+    return conclusion.isGreen()
+            && failures.isEmpty()
+            && brokers.stream().noneMatch(StartedBroker::hasUnaccountedRecords)
+        ? Answer.SAFE
+        : Answer.UNDETERMINED;
+  }
+}

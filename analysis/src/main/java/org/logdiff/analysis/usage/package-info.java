@@ -1,2 +1,0 @@
-/** Where a broker's bytes are, why they are still there, and what frees them. */
-package org.logdiff.analysis.usage;
