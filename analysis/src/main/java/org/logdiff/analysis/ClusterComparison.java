@@ -46,7 +46,7 @@ import org.logdiff.analysis.evidence.replica.identity.IdentitiesOnDisk;
 import org.logdiff.analysis.evidence.replica.identity.ReplicaIdentities;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.request.RequestResolver;
-import org.logdiff.analysis.evidence.replica.request.Scope;
+import org.logdiff.analysis.evidence.replica.request.ResolverScope;
 import org.logdiff.analysis.evidence.replica.select.ExcludedTopics;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
@@ -138,10 +138,10 @@ public final class ClusterComparison {
   /** As {@link #ClusterComparison(ComparisonRequest)}, in the view of a run. */
   @Internal
   public ClusterComparison(EvidenceView view, ComparisonRequest request) {
-    this(view, request, new PagePool(request.memoryBytes()), Scope.WHOLE);
+    this(view, request, new PagePool(request.memoryBytes()), ResolverScope.WHOLE);
   }
 
-  ClusterComparison(EvidenceView ofRun, ComparisonRequest request, PagePool memory, Scope scope) {
+  ClusterComparison(EvidenceView ofRun, ComparisonRequest request, PagePool memory, ResolverScope scope) {
     view = LogDirectory.keepingListings(ofRun);
     unread = UnreadFiles.fromNowOn(view);
     this.memory = memory;
@@ -158,7 +158,7 @@ public final class ClusterComparison {
     sources = resolver.resolve();
     if (scope.isLast()) {
       ofExcludedTopics.addAll(
-          scope.equals(Scope.WHOLE)
+          scope.equals(ResolverScope.WHOLE)
               ? excluded.notesAmong(resolver.found())
               : excluded.notesOfPatterns());
     }
@@ -220,7 +220,7 @@ public final class ClusterComparison {
   /** As {@link #then(ComparisonRequest)}, in the view of a run. */
   @Internal
   public ClusterComparison then(EvidenceView nextView, ComparisonRequest next) {
-    return new ClusterComparison(nextView, next, memory, Scope.WHOLE);
+    return new ClusterComparison(nextView, next, memory, ResolverScope.WHOLE);
   }
 
   /** Those that at least two brokers hold, and those whose one replica shows an error, in order. */

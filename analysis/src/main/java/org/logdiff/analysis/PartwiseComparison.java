@@ -20,7 +20,7 @@ import org.logdiff.analysis.diagnosis.compare.job.RefutedStatement;
 import org.logdiff.analysis.diagnosis.compare.job.Sequel;
 import org.logdiff.analysis.diagnosis.compare.reader.Readers;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
-import org.logdiff.analysis.evidence.replica.request.Scope;
+import org.logdiff.analysis.evidence.replica.request.ResolverScope;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
@@ -86,7 +86,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
 
   @Override
   public ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part) {
-    return reportOf(examine(request, fetched, Scope.part(part), part, any -> false));
+    return reportOf(examine(request, fetched, ResolverScope.part(part), part, any -> false));
   }
 
   @Override
@@ -95,7 +95,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
         examine(
             request.withLosses(request.losses().forFirstRead()),
             fetched,
-            Scope.part(part),
+            ResolverScope.part(part),
             part,
             any -> false));
   }
@@ -108,7 +108,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
         examine(
             request,
             fetched,
-            Scope.part(last.partitions()),
+            ResolverScope.part(last.partitions()),
             last.partitions(),
             each ->
                 !hasNewWitness
@@ -130,7 +130,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   private ClusterComparison examine(
       ComparisonRequest asked,
       List<Path> fetched,
-      Scope scope,
+      ResolverScope scope,
       Set<TopicPartition> part,
       Predicate<Unfinished> isKept) {
     List<List<Path>> all = new ArrayList<>(request.directories());
@@ -234,7 +234,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
 
   @Override
   public Result<R> finish(List<Path> fetched, Set<TopicPartition> ofParts) {
-    Scope rest = Scope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
+    ResolverScope rest = ResolverScope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
     ClusterComparison cluster = examine(request, fetched, rest, Set.of(), any -> false);
     List<NotExamined> leftAside = new ArrayList<>(cluster.notes());
     leftAside.addAll(notes);

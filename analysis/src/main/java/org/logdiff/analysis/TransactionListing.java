@@ -20,8 +20,8 @@ import org.logdiff.analysis.diagnosis.transaction.health.Fates;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
-import org.logdiff.analysis.diagnosis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
@@ -235,7 +235,7 @@ public final class TransactionListing {
             .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE))
             .withCompactionOf(held.topic(), metadata, described)
             .with(replica.nodeId(), copies.settled(choice.source()).logDir().copy());
-    ReplicaFacts facts = pass.finish(copies.inSyncUntilMs(replica, held, metadata), held);
+    TransactionPassResult facts = pass.finish(copies.inSyncUntilMs(replica, held, metadata), held);
     LeaderHistory history = LeaderHistory.of(metadata, held, List.of(choice.source()));
     Outlooks outlooks =
         new Outlooks(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.evidence.brokerlog.LogMessage;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -225,7 +225,7 @@ class BrokerLogsOracleTest {
             .filter(finding -> finding.kind() == FindingKind.UNCLEAN_ELECTION)
             .findFirst()
             .orElseThrow();
-    Detail.Citation cited = election.detail().citations().get(0);
+    FindingDetail.Citation cited = election.detail().citations().get(0);
     String line =
         life.textLogs(Knowledge.BROKER_LOGS)
             .get(cited.file())

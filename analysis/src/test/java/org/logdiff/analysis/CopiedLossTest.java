@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 
@@ -27,7 +27,7 @@ class CopiedLossTest {
     Finding finding = life.compare(Knowledge.METADATA).partitions().get(0).findings().get(0);
 
     assertEquals("kafka1", finding.replica());
-    assertTrue(finding.detail().has(Detail.Fact.MAY_BE_COPIED));
+    assertTrue(finding.detail().has(FindingDetail.Fact.MAY_BE_COPIED));
     assertTrue(finding.timeline().get(0).statement().contains("may have copied the loss"));
   }
 
@@ -45,7 +45,7 @@ class CopiedLossTest {
             .anyMatch(
                 each ->
                     "kafka1".equals(each.replica())
-                        && each.detail().has(Detail.Fact.MAY_BE_COPIED)));
+                        && each.detail().has(FindingDetail.Fact.MAY_BE_COPIED)));
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.MarkerKeyCount;
 import org.logdiff.analysis.model.History;
@@ -75,7 +75,7 @@ class ManyLostMarkersTest {
     assertEquals(
         List.of(true),
         findings.stream()
-            .map(each -> each.detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS))
+            .map(each -> each.detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS))
             .toList());
   }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.History;

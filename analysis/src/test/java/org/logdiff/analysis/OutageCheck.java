@@ -3,7 +3,7 @@ package org.logdiff.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;

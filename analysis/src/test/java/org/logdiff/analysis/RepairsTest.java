@@ -26,7 +26,7 @@ import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.advice.plan.SpacePlanner;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
@@ -182,7 +182,7 @@ class RepairsTest {
     Finding finding =
         new FindingBuilder(kind, "1", "kafka2", "")
             .at(0)
-            .detail(Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.ABANDONED))
+            .detail(FindingDetail.of(FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED))
             .build();
     RepairCheck check =
         new RepairCheck(

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.InvalidConfigException;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
@@ -168,7 +168,7 @@ final class RunningCopyCampaign {
 
   private static boolean namesCopy(Finding finding) {
     return finding.mayBeOfIncompleteCopy()
-        || finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY);
+        || finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY);
   }
 
   private void count(String row) {

@@ -25,7 +25,7 @@ import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -205,13 +205,13 @@ class FindingPageStepsTest {
                     .map(file -> new Exhibit("broker 2", Path.of(file), 0, 0, 0L, ""))
                     .toList())
             .detail(
-                Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.ABANDONED)
-                    .with(Detail.Fact.MARKER_WAS_WRITTEN, isHanging)
-                    .with(Detail.Fact.COMMITTED, isHanging)
+                FindingDetail.of(FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED)
+                    .with(FindingDetail.Fact.MARKER_WAS_WRITTEN, isHanging)
+                    .with(FindingDetail.Fact.COMMITTED, isHanging)
                     .with(
-                        Detail.Fact.LOST_IN_LEADER_CHANGE,
+                        FindingDetail.Fact.LOST_IN_LEADER_CHANGE,
                         kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-                    .with(Detail.Fact.FIRST_WAS_USED_LAST, true))
+                    .with(FindingDetail.Fact.FIRST_WAS_USED_LAST, true))
             .readings(
                 kind == FindingKind.MISSING_SEGMENT
                     ? List.of(new Reading(kind, List.of()))

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.samples.Samples;
 
@@ -95,7 +95,7 @@ class PastedCommandsTest {
     String ofSlim =
         savedBy(
             printed(options, SlimRuns.collect(brokers, folder)),
-            "WHOLE_COPIES=" + Shell.path(whole) + "; ",
+            "WHOLE_COPIES=" + PosixShell.path(whole) + "; ",
             "slim");
 
     assertTrue(ofWhole.contains("\"proposal\""), ofWhole);
@@ -237,7 +237,7 @@ class PastedCommandsTest {
     Path archive = folder.resolve("all brokers.tgz");
     String sample = Samples.named(STUCK).directory().toString();
     bash(
-        "tar czf %s -C %s kafka1 kafka2 kafka3".formatted(Shell.path(archive), Shell.path(sample)));
+        "tar czf %s -C %s kafka1 kafka2 kafka3".formatted(PosixShell.path(archive), PosixShell.path(sample)));
 
     String text = run(TestConsole.screen(), "txns", archive.toString(), "--open").out();
 
@@ -251,7 +251,7 @@ class PastedCommandsTest {
     Path sample = copy(STUCK);
     String text = run(TestConsole.pipe(), words(sample, "check 2 --plan")).out();
 
-    String given = "logdiff " + Shell.path(sample.resolve("kafka2"));
+    String given = "logdiff " + PosixShell.path(sample.resolve("kafka2"));
     assertTrue(text.contains(given + " OTHER_DIR... -p foo-0\n"), text);
     assertTrue(text.contains("For OTHER_DIR... give the log dirs of the other brokers."), text);
   }

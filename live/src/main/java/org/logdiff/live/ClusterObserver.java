@@ -258,7 +258,7 @@ public final class ClusterObserver implements AutoCloseable {
   }
 
   /** Asks each replica in the ISR of the observed partitions for its open transactions. */
-  public OpenTransactions openTransactions(Observation observation) throws IOException {
+  public ReportedTransactions openTransactions(Observation observation) throws IOException {
     return new OpenTransactionProbe(brokers).ask(observation.partitions());
   }
 

@@ -16,17 +16,17 @@ import org.logdiff.format.TopicPartition;
  * the same question that {@code risk --metadata-only} asks, so the two cannot contradict each
  * other.
  *
- * @param stuck as in {@link OpenTransactions}
+ * @param stuck as in {@link ReportedTransactions}
  * @param stuckOn by partition, the brokers that have a transaction open that has ended on another
  * @param isOnLeader the partitions in which the leader is one of those brokers
- * @param unanswered as in {@link OpenTransactions}
+ * @param unanswered as in {@link ReportedTransactions}
  * @param outOfSync the partitions with a replica that was not asked, because it is not in the ISR
  */
 public record FollowerTransactions(
-    List<OpenTransactions.Transaction> stuck,
+    List<ReportedTransactions.Transaction> stuck,
     Map<TopicPartition, Set<Integer>> stuckOn,
     Set<TopicPartition> isOnLeader,
-    Map<OpenTransactions.Unanswered, Set<TopicPartition>> unanswered,
+    Map<ReportedTransactions.Unanswered, Set<TopicPartition>> unanswered,
     List<TopicPartition> outOfSync) {
   /** Of a run that asks one broker only. */
   public static final FollowerTransactions NOT_ASKED =
@@ -58,11 +58,11 @@ public record FollowerTransactions(
           partitions.put(each.name(), Observation.Partition.of(each, ObservedPeriod.UNKNOWN));
         }
       }
-      OpenTransactions open =
+      ReportedTransactions open =
           new OpenTransactionProbe(brokers).ask(List.copyOf(partitions.values()));
       Map<TopicPartition, Set<Integer>> stuckOn = new TreeMap<>();
       Set<TopicPartition> isOnLeader = new TreeSet<>();
-      for (OpenTransactions.Transaction each : open.stuck()) {
+      for (ReportedTransactions.Transaction each : open.stuck()) {
         stuckOn.computeIfAbsent(each.partition(), any -> new TreeSet<>()).addAll(each.openOn());
         if (each.openOn().contains(partitions.get(each.partition()).leader())) {
           isOnLeader.add(each.partition());

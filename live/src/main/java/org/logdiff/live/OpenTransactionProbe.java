@@ -15,8 +15,8 @@ import java.util.function.BiPredicate;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
-import org.logdiff.live.OpenTransactions.Transaction;
-import org.logdiff.live.OpenTransactions.Unanswered;
+import org.logdiff.live.ReportedTransactions.Transaction;
+import org.logdiff.live.ReportedTransactions.Unanswered;
 
 /**
  * Finds the transactions that are open on one replica and have ended on another.
@@ -51,7 +51,7 @@ final class OpenTransactionProbe {
     this.brokers = brokers;
   }
 
-  OpenTransactions ask(List<Observation.Partition> partitions) throws IOException {
+  ReportedTransactions ask(List<Observation.Partition> partitions) throws IOException {
     Map<Integer, Collection<TopicPartition>> replicas = new HashMap<>();
     for (Observation.Partition partition : partitions) {
       // Without a leader, the ISR has a broker that is down.
@@ -67,7 +67,7 @@ final class OpenTransactionProbe {
         (each.endedOn().isEmpty() ? onAll : differing).add(each);
       }
     }
-    return new OpenTransactions(confirmed(differing), onAll, differing, unanswered);
+    return new ReportedTransactions(confirmed(differing), onAll, differing, unanswered);
   }
 
   private static List<Transaction> transactions(

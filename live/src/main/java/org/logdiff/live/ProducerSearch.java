@@ -21,7 +21,7 @@ import org.logdiff.format.TopicPartition;
  * @param uncompacted of the topics that were named or found, those that no broker compacts
  */
 public record ProducerSearch(
-    List<OpenTransactions.Transaction> open,
+    List<ReportedTransactions.Transaction> open,
     Set<TopicPartition> online,
     Set<TopicPartition> unanswered,
     Set<String> uncompacted) {
@@ -41,8 +41,8 @@ public record ProducerSearch(
               .filter(each -> producers.isPresent() && !ClusterTransactions.isOfCoordinator(each))
               .map(each -> Observation.Partition.of(each, ObservedPeriod.UNKNOWN))
               .toList();
-      OpenTransactions all = new OpenTransactionProbe(brokers).ask(asked);
-      List<OpenTransactions.Transaction> open =
+      ReportedTransactions all = new OpenTransactionProbe(brokers).ask(asked);
+      List<ReportedTransactions.Transaction> open =
           Stream.concat(all.openOnAll().stream(), all.openOnSome().stream())
               .filter(each -> producers.orElseThrow().test(each.producerId()))
               .toList();

@@ -38,7 +38,7 @@ final class ReplicaFetch {
   private final boolean isCut;
   private final long endOffsetAtStart;
   private final LogWriter log;
-  private final AbortedTransactions aborted = new AbortedTransactions();
+  private final RebuiltTransactionIndex aborted = new RebuiltTransactionIndex();
   private final RecordCursor records = new RecordCursor();
   private long nextOffset;
   private long firstBatchOffset = Long.MAX_VALUE;

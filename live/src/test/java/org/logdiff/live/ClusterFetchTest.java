@@ -691,7 +691,7 @@ class ClusterFetchTest {
 
   @Test
   void onlyAnEntryThatNoMarkerHasPassedCanEndBeyondTheCopy() {
-    AbortedTransactions aborted = new AbortedTransactions();
+    RebuiltTransactionIndex aborted = new RebuiltTransactionIndex();
     aborted.reported(List.of(new Brokers.Aborted(7, 0)));
     aborted.data(7, 0, true);
     assertTrue(aborted.isComplete(1, 2));

@@ -39,7 +39,7 @@ class ClusterObserverTest implements BulkQuestions {
   private List<List<Integer>> stuckOn() throws IOException {
     timesAsked.clear();
     return observer.openTransactions(observe()).stuck().stream()
-        .map(OpenTransactions.Transaction::openOn)
+        .map(ReportedTransactions.Transaction::openOn)
         .toList();
   }
 

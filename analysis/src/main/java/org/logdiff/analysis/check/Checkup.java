@@ -20,7 +20,7 @@ import org.logdiff.analysis.advice.plan.Results;
 import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -266,7 +266,7 @@ public final class Checkup {
                 new NotExamined(
                     each.replica(),
                     "the missing end of " + Shown.partition(checked.partition()),
-                    (each.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)
+                    (each.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)
                             ? "unless the broker was running, "
                             : "")
                         + "it is lost if this replica is elected. Run logdiff start before any broker starts",

@@ -2,7 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 
 /**
@@ -48,10 +48,10 @@ public record Finding(
     Picture picture,
     List<TimelineEntry> timeline,
     Fault fault,
-    Detail detail) {
+    FindingDetail detail) {
 
   public Finding {
-    detail = detail == null ? Detail.NONE : detail;
+    detail = detail == null ? FindingDetail.NONE : detail;
     candidateOffsets = LazyList.copyOf(candidateOffsets);
     reasoning = LazyList.copyOf(reasoning);
     assumptions = LazyList.copyOf(assumptions);
@@ -101,7 +101,7 @@ public record Finding(
         picture,
         timeline,
         fault,
-        Detail.NONE);
+        FindingDetail.NONE);
   }
 
   /** Without a fault. */
@@ -182,7 +182,7 @@ public record Finding(
   }
 
   /** The same finding with another detail. */
-  public Finding withDetail(Detail other) {
+  public Finding withDetail(FindingDetail other) {
     return toBuilder().detail(other).build();
   }
 
@@ -252,8 +252,8 @@ public record Finding(
    */
   public Severity severity() {
     return kind.severity() == Severity.ERROR
-            && (detail.has(Detail.Fact.COPY_MAY_BE_TORN)
-                || detail.has(Detail.Fact.CUT_IN_RUNNING_COPY))
+            && (detail.has(FindingDetail.Fact.COPY_MAY_BE_TORN)
+                || detail.has(FindingDetail.Fact.CUT_IN_RUNNING_COPY))
         ? Severity.WARNING
         : kind.severity();
   }

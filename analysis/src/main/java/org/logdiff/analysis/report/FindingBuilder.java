@@ -1,7 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.format.Internal;
 
@@ -27,7 +27,7 @@ public final class FindingBuilder {
   private List<Exhibit> exhibits = List.of();
   private List<Reading> readings = List.of();
   private Picture picture;
-  private Detail detail = Detail.NONE;
+  private FindingDetail detail = FindingDetail.NONE;
   private List<String> aliases = List.of();
   private LifeEvent event;
   private boolean isPlaceAssumed;
@@ -114,7 +114,7 @@ public final class FindingBuilder {
 
   /** For logdiff's own planning. */
   @SuppressWarnings("exports")
-  public FindingBuilder detail(Detail known) {
+  public FindingBuilder detail(FindingDetail known) {
     detail = known;
     return this;
   }

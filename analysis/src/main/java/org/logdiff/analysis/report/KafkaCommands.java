@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.words.KafkaTools;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.format.Internal;
 
@@ -68,7 +68,7 @@ public final class KafkaCommands {
 
   /** A path as one word for a shell, which no command takes for an option. */
   public static String pathWord(Path path) {
-    return Shell.path(path);
+    return PosixShell.path(path);
   }
 
   /** Shows leader and ISR. */

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.format.Internal;
 
@@ -30,6 +30,6 @@ public final class VerdictRule {
   /** Replicas that have all lost one marker agree with each other, but none of them is correct. */
   private static boolean leavesOpen(Finding finding) {
     return KindTable.of(finding).verdict() == Verdict.UNDETERMINED
-        || finding.detail().has(Detail.Fact.PASSED_BY_CLEANER);
+        || finding.detail().has(FindingDetail.Fact.PASSED_BY_CLEANER);
   }
 }

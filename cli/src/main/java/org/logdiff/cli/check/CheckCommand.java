@@ -18,8 +18,8 @@ import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
@@ -102,7 +102,7 @@ public final class CheckCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail detail = details.given(spec.commandLine(), console);
+    TextLength detail = details.given(spec.commandLine(), console);
     CheckRequest request = request();
     String objection = form.objection(examined(request));
     if (objection != null) {

@@ -12,10 +12,10 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.FindingSection;
@@ -34,9 +34,9 @@ import org.logdiff.cli.output.text.SummaryText;
 public final class CheckRenderer {
   private final Paint paint;
   private final Printable printable;
-  private final Detail detail;
+  private final TextLength detail;
 
-  public CheckRenderer(Paint paint, Printable printable, Detail detail) {
+  public CheckRenderer(Paint paint, Printable printable, TextLength detail) {
     this.paint = paint;
     this.printable = printable;
     this.detail = detail;
@@ -47,7 +47,7 @@ public final class CheckRenderer {
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
     screen.render(summary(report), result.plan());
-    if (detail == Detail.VERBOSE) {
+    if (detail == TextLength.VERBOSE) {
       page.blank();
       proof(report, page);
       screen.failures(report.failures());

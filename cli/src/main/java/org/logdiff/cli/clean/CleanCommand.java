@@ -24,8 +24,8 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.CapacityOptions;
@@ -168,7 +168,7 @@ public final class CleanCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail detail = details.given(spec.commandLine(), console);
+    TextLength detail = details.given(spec.commandLine(), console);
     CleaningRequest request = request();
     KeyChoice keys = keys();
     List<List<Path>> brokers = brokers(arguments);
@@ -205,7 +205,7 @@ public final class CleanCommand extends ConsoleCommand {
   }
 
   private int sideBySide(
-      List<List<Path>> brokers, CleaningRequest request, Detail detail, KeyChoice keys) {
+      List<List<Path>> brokers, CleaningRequest request, TextLength detail, KeyChoice keys) {
     for (String option : List.of("--out", "--passes", "--release")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw problem(
@@ -250,7 +250,7 @@ public final class CleanCommand extends ConsoleCommand {
     return candidates.get(0);
   }
 
-  private int replay(CleaningRequest request, Detail detail, KeyChoice keys) {
+  private int replay(CleaningRequest request, TextLength detail, KeyChoice keys) {
     try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
       EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));
       String objection = directories.objection(guard);
@@ -276,7 +276,7 @@ public final class CleanCommand extends ConsoleCommand {
     }
   }
 
-  private ExitStatus write(CleaningReport report, Detail detail, KeyChoice keys) {
+  private ExitStatus write(CleaningReport report, TextLength detail, KeyChoice keys) {
     boolean written =
         output.write(
             console,

@@ -1,7 +1,7 @@
 package org.logdiff.cli.clean;
 
 import java.util.List;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
+import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Row;
@@ -111,7 +111,7 @@ record CleanersJson(
       Long notBeforeMs,
       boolean waitsForRoll,
       boolean expired) {
-    static CellJson of(Ruling cell) {
+    static CellJson of(OffsetRuling cell) {
       return new CellJson(
           Names.hyphenated(cell.fate()),
           cell.fate().isInferred(),

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.cleaner.BatchFate;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningRange;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
@@ -17,10 +17,10 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -34,9 +34,9 @@ public final class CleaningRenderer {
 
   private final Paint paint;
   private final Printable printable;
-  private final Detail detail;
+  private final TextLength detail;
 
-  public CleaningRenderer(Paint paint, Printable printable, Detail detail) {
+  public CleaningRenderer(Paint paint, Printable printable, TextLength detail) {
     this.paint = paint;
     this.printable = printable;
     this.detail = detail;
@@ -51,7 +51,7 @@ public final class CleaningRenderer {
     if (report.replica().isPresent()) {
       title(report, page);
     }
-    if (report.replica().isPresent() && detail != Detail.QUIET) {
+    if (report.replica().isPresent() && detail != TextLength.QUIET) {
       for (CleaningReport.Reason obstacle : report.obstacles()) {
         page.paragraph(INDENT, obstacle.why() + " " + obstacle.outlook());
       }
@@ -61,7 +61,7 @@ public final class CleaningRenderer {
             INDENT,
             "This is urgent if the transaction hangs: then %s. To find out, and for the plan, run:"
                 .formatted(Symptom.in(partition, Symptom.STUCK).words()),
-            Command.of("logdiff txns", Command.DIRS, "-p " + Shell.word(partition)));
+            Command.of("logdiff txns", Command.DIRS, "-p " + PosixShell.word(partition)));
       }
       if (has(report, Obstacle.Kind.DAMAGED_BATCH)) {
         page.offer(
@@ -70,10 +70,10 @@ public final class CleaningRenderer {
             Command.of(
                 "logdiff check",
                 Command.DIRS,
-                "-p " + Shell.word(report.partition().orElseThrow()),
+                "-p " + PosixShell.word(report.partition().orElseThrow()),
                 "--plan"));
       }
-      if (detail == Detail.VERBOSE) {
+      if (detail == TextLength.VERBOSE) {
         replica(report, page);
         assumptions(report, page);
       }
@@ -88,7 +88,7 @@ public final class CleaningRenderer {
                 report,
                 "Offset " + offset + (keys.containsKey(offset) ? ", key " + keys.get(offset) : ""));
       }
-      if (detail != Detail.VERBOSE) {
+      if (detail != TextLength.VERBOSE) {
         page.blank();
         assumptions(report, page);
         page.heading(INDENT, Style.FAINT, "Settings and segments: --verbose.");
@@ -247,7 +247,7 @@ public final class CleaningRenderer {
             + (report.expiredBelowOffset().isPresent()
                 ? " These numbers leave out that retention deletes " + expired(report) + "."
                 : ""));
-    if (pass.isMapFull() || detail == Detail.VERBOSE) {
+    if (pass.isMapFull() || detail == TextLength.VERBOSE) {
       page.paragraph(
           INDENT,
           "The offset map holds "
@@ -256,7 +256,7 @@ public final class CleaningRenderer {
               + Phrases.count(pass.keysPerPass(), "key", "keys")
               + (pass.isMapFull() ? ". It is full, so the pass ends early." : "."));
     }
-    if (detail == Detail.VERBOSE) {
+    if (detail == TextLength.VERBOSE) {
       for (PassResult.Group group : pass.groups()) {
         group(group, page);
       }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTables;
 import org.logdiff.analysis.diagnosis.cleaner.table.TableRequest;
@@ -20,9 +20,9 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.output.cleaner.CleanerGrid;
 import org.logdiff.cli.output.cleaner.CleanerGridText;
@@ -35,7 +35,7 @@ import org.logdiff.format.Bytes;
 
 /** {@code clean} for several brokers: compares one partition, and shows the cleaners' table. */
 record SideBySide(
-    Console console, FormOptions output, ToolJson tool, Detail detail, KeyChoice keys) {
+    Console console, FormOptions output, ToolJson tool, TextLength detail, KeyChoice keys) {
   private static final int INDENT = 2;
 
   /** Without {@code --records}, only so many of a key's latest records get a row. */
@@ -129,7 +129,7 @@ record SideBySide(
       Page page)
       throws IOException {
     String verdict = Phrases.name(report.verdict());
-    if (detail == Detail.QUIET) {
+    if (detail == TextLength.QUIET) {
       page.heading(0, Style.STRONG, table.partition() + ": " + verdict);
       return;
     }
@@ -144,7 +144,7 @@ record SideBySide(
       page.offer(
           INDENT,
           "The verdict is " + verdict + ". For the findings and the plan, run:",
-          Command.comparison().and("-p " + Shell.word(report.partitions().get(0).partition())));
+          Command.comparison().and("-p " + PosixShell.word(report.partitions().get(0).partition())));
     }
     new NotExaminedSection(page, "what is shown may be wrong").render(notes, detail);
   }

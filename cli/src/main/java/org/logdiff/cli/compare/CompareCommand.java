@@ -36,9 +36,9 @@ import org.logdiff.cli.compare.script.PlanScript;
 import org.logdiff.cli.compare.script.RemedyScript;
 import org.logdiff.cli.compare.text.TextRenderer;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.EarlyNotices;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
@@ -238,7 +238,7 @@ public final class CompareCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail detail = details.given(spec.commandLine(), console);
+    TextLength detail = details.given(spec.commandLine(), console);
     for (String other : List.of("--plan", "--verbose", "--quiet", "--all")) {
       if (isByPartition && spec.commandLine().getParseResult().hasMatchedOption(other)) {
         throw problem("--by-partition cannot be combined with " + other);
@@ -330,8 +330,8 @@ public final class CompareCommand extends ConsoleCommand {
    * Whether an output of the first stage has the other ways to do a step of the plan, with all
    * their words.
    */
-  private boolean showsAlternatives(Detail detail) {
-    return detail.compareTo(Detail.SUMMARY) > 0
+  private boolean showsAlternatives(TextLength detail) {
+    return detail.compareTo(TextLength.SUMMARY) > 0
         || (output.wantsJson() && !hasStageForJson())
         || pages.wantsReport();
   }
@@ -341,8 +341,8 @@ public final class CompareCommand extends ConsoleCommand {
   }
 
   /** The fingerprints of a redacted report mute their findings only after the redaction. */
-  private EarlyNotices notices(Detail detail, Set<String> fingerprints) {
-    return detail == Detail.QUIET || (redact.redacts() && !fingerprints.isEmpty())
+  private EarlyNotices notices(TextLength detail, Set<String> fingerprints) {
+    return detail == TextLength.QUIET || (redact.redacts() && !fingerprints.isEmpty())
         ? EarlyNotices.none()
         : new EarlyNotices(fingerprints, console.nanoClock());
   }
@@ -364,7 +364,7 @@ public final class CompareCommand extends ConsoleCommand {
       RedactOptions.Privacy privacy,
       KeyDisclosure keys,
       Instant start,
-      Detail detail) {
+      TextLength detail) {
     ComparisonReport report = compared.first().report();
     output.reportFailures(
         console,
@@ -506,7 +506,7 @@ public final class CompareCommand extends ConsoleCommand {
       Optional<ShownState> remembered,
       KeyDisclosure keys,
       Instant start,
-      Detail detail) {
+      TextLength detail) {
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
     Result<ComparisonReport> chosen = Excerpt.of(shown, chosenFindings);
     output.writeText(
@@ -563,7 +563,7 @@ public final class CompareCommand extends ConsoleCommand {
             keys.decoder(),
             saved -> {
               // A plan's command for the keys has --quiet, so that it prints no second plan.
-              if (detail == Detail.QUIET) {
+              if (detail == TextLength.QUIET) {
                 output.writeText(
                     console, text -> text.append(console.printable().text(saved) + "\n"));
               }

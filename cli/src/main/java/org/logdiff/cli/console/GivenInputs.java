@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 
 /**
  * The directories or the cluster that a run was given. They take the place of {@link Command#DIRS}
@@ -53,7 +53,7 @@ public final class GivenInputs {
    */
   public record Option(String name, String value) {
     private String text() {
-      return value == null ? name : name + " " + Shell.word(value);
+      return value == null ? name : name + " " + PosixShell.word(value);
     }
   }
 
@@ -126,7 +126,7 @@ public final class GivenInputs {
         new ArrayList<>(
             fetches && name.equals("txns")
                 ? List.of()
-                : directories.stream().map(Shell::path).toList());
+                : directories.stream().map(PosixShell::path).toList());
     Optional<String> note = Optional.empty();
     if (placeholder.equals(Command.WHOLE_COPIES)) {
       inputs = new ArrayList<>(List.of(placeholder));

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.OutputArguments;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 
 /**
  * Decides how a hint is spelled in the shell. All sentences and commands are written for the
@@ -96,7 +96,7 @@ public record Prompt(
     List<String> words = OutputArguments.without(running);
     String again = String.join(" ", words);
     return again.length() <= LONGEST_REPEATED
-            && words.stream().allMatch(word -> Shell.word(word).equals(word))
+            && words.stream().allMatch(word -> PosixShell.word(word).equals(word))
         ? Optional.of(again + " " + option)
         : Optional.empty();
   }
@@ -125,7 +125,7 @@ public record Prompt(
         !directories.containsAll(inputs.directories())
             || !implies.test(name, parts.stream().anyMatch(part -> part.matches("-[pt] .*")));
     if (!needsDirectories) {
-      inputs.directories().stream().map(Shell::path).forEach(parts::remove);
+      inputs.directories().stream().map(PosixShell::path).forEach(parts::remove);
       parts.removeAll(List.of(GivenInputs.OTHERS, Command.ALL_BROKERS, Command.DIRS));
     }
     // The prompt does not join lines that end with a backslash.

@@ -3,7 +3,7 @@ package org.logdiff.cli.export;
 import static org.logdiff.cli.output.record.ByteBuilder.ascii;
 
 import java.util.Optional;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.decode.JsonOutput;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.decode.RecordDecoder.Part;
@@ -90,7 +90,7 @@ public final class JsonForm implements RecordForm {
     return null;
   }
 
-  private void decoded(String part, Decoded decoded, ByteBuilder out) {
+  private void decoded(String part, DecodedField decoded, ByteBuilder out) {
     decoded
         .json()
         .ifPresent(json -> out.add(ascii(",\"decoded" + part + "\":" + JsonOutput.ascii(json))));

@@ -10,7 +10,7 @@ import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.cli.console.Utf8Writer;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.decode.JsonOutput;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.record.ByteBuilder;
@@ -128,8 +128,8 @@ final class ItemLines {
 
   private boolean item(Item item) {
     if (item instanceof Item.LogRecord record) {
-      Decoded key = key(record);
-      Decoded value = value(record);
+      DecodedField key = key(record);
+      DecodedField value = value(record);
       return (isPlain(key) && isPlain(value) && decoded(record) == null && records.write(record))
           || line(json(record, key, value));
     }
@@ -145,12 +145,12 @@ final class ItemLines {
     String topic = shown.keys() || shown.values() ? RecordFilter.topicOf(item.file()) : "";
     boolean isOpen = cursor.open(batch.bytes(), 0);
     while (isOpen && cursor.next()) {
-      Decoded key =
-          shown.keys() ? decoder.translate(RecordDecoder.Part.KEY, topic, cursor) : Decoded.NOTHING;
-      Decoded value =
+      DecodedField key =
+          shown.keys() ? decoder.translate(RecordDecoder.Part.KEY, topic, cursor) : DecodedField.NOTHING;
+      DecodedField value =
           shown.values()
               ? decoder.translate(RecordDecoder.Part.VALUE, topic, cursor)
-              : Decoded.NOTHING;
+              : DecodedField.NOTHING;
       if (!(isPlain(key)
           && isPlain(value)
           && records.write(item.file(), item.position(), header, cursor))) {
@@ -217,21 +217,21 @@ final class ItemLines {
     return place(item);
   }
 
-  private Object json(Item.LogRecord item, Decoded key, Decoded value) {
+  private Object json(Item.LogRecord item, DecodedField key, DecodedField value) {
     String decoded = value.translation().map(JsonOutput::ascii).orElseGet(() -> decoded(item));
     return LogItemJson.RecordJson.of(item, shown, key, decoded, value.note().orElse(null), atMs);
   }
 
-  private Decoded key(Item.LogRecord item) {
-    return shown.keys() ? decoder.key(item) : Decoded.NOTHING;
+  private DecodedField key(Item.LogRecord item) {
+    return shown.keys() ? decoder.key(item) : DecodedField.NOTHING;
   }
 
-  private Decoded value(Item.LogRecord item) {
-    return shown.values() ? decoder.value(item) : Decoded.NOTHING;
+  private DecodedField value(Item.LogRecord item) {
+    return shown.values() ? decoder.value(item) : DecodedField.NOTHING;
   }
 
   /** Whether the stored bytes say everything. */
-  private static boolean isPlain(Decoded decoded) {
+  private static boolean isPlain(DecodedField decoded) {
     return decoded.translation().isEmpty() && decoded.note().isEmpty();
   }
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.decode.JsonOutput;
 import org.logdiff.cli.output.json.BytesJson;
 import org.logdiff.cli.output.json.MessageJson;
@@ -124,7 +124,7 @@ final class LogItemJson {
     static RecordJson of(
         Item.LogRecord item,
         ShownParts shown,
-        Decoded key,
+        DecodedField key,
         String decoded,
         String valueNote,
         long atMs) {

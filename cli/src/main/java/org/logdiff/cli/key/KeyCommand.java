@@ -20,7 +20,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.script.MisdirectedScript;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.key.cause.Answer;
@@ -145,7 +145,7 @@ public final class KeyCommand extends ConsoleCommand {
   @Mixin private ReadingOptions reading;
 
   private RecordDecoder decoder;
-  private Detail detail;
+  private TextLength detail;
   private UnreadFiles unread;
   private Optional<Salt> salt = Optional.empty();
   private Redaction redaction = Redaction.NONE;

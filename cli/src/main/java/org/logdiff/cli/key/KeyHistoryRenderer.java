@@ -14,9 +14,9 @@ import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.inspect.RecordCells;
 import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerRenderer;
@@ -41,10 +41,10 @@ public final class KeyHistoryRenderer {
   private final Printable printable;
   private final KeyDisclosure keys;
   private final boolean showsValues;
-  private final Detail detail;
+  private final TextLength detail;
 
   public KeyHistoryRenderer(
-      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues, Detail detail) {
+      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues, TextLength detail) {
     this.detail = detail;
     this.paint = paint;
     this.printable = printable;
@@ -58,12 +58,12 @@ public final class KeyHistoryRenderer {
   public void render(List<Answer> answers, KeySearch search, int limit, Appendable out)
       throws IOException {
     Page page = new Page(out, paint, printable);
-    if (detail == Detail.QUIET) {
+    if (detail == TextLength.QUIET) {
       summaries(answers, search, page);
       return;
     }
     new AnswerRenderer(page, new KeyLine(printable, keys), keys)
-        .render(answers, detail != Detail.SUMMARY);
+        .render(answers, detail != TextLength.SUMMARY);
     for (KeyHistory history : search.histories()) {
       page.blank();
       history(
@@ -84,7 +84,7 @@ public final class KeyHistoryRenderer {
       Answer total, KeyDiagnosis diagnosis, KeySearch search, int limit, Appendable out)
       throws IOException {
     Page page = new Page(out, paint, printable);
-    if (detail == Detail.QUIET) {
+    if (detail == TextLength.QUIET) {
       summaries(List.of(total), search, page);
       return;
     }

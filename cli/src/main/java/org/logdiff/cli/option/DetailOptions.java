@@ -1,7 +1,7 @@
 package org.logdiff.cli.option;
 
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.TextLength;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -22,18 +22,18 @@ public final class DetailOptions {
   private boolean quiet;
 
   /** An option overrides {@code LOGDIFF_VERBOSE}. */
-  public Detail given(CommandLine command, Console console) {
+  public TextLength given(CommandLine command, Console console) {
     if (quiet && (verbose || plan)) {
       throw new ParameterException(
           command, "--quiet cannot be combined with " + (verbose ? "--verbose" : "--plan"));
     }
     if (verbose) {
-      return Detail.VERBOSE;
+      return TextLength.VERBOSE;
     } else if (plan) {
-      return Detail.PLAN;
+      return TextLength.PLAN;
     } else if (quiet) {
-      return Detail.QUIET;
+      return TextLength.QUIET;
     }
-    return console.variable("LOGDIFF_VERBOSE").equals("1") ? Detail.VERBOSE : Detail.SUMMARY;
+    return console.variable("LOGDIFF_VERBOSE").equals("1") ? TextLength.VERBOSE : TextLength.SUMMARY;
   }
 }

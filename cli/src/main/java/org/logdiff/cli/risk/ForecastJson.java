@@ -14,7 +14,7 @@ import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.cli.output.json.ToolJson;
-import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.ReportedTransactions.Transaction;
 import org.logdiff.live.state.OutageForecast;
 
 /** The result of {@code risk --metadata-only} as data for programs. The schema has the meanings. */

@@ -20,7 +20,7 @@ import org.logdiff.cli.output.monitoring.Metrics;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.ReportedTransactions.Transaction;
 import org.logdiff.live.state.OutageForecast;
 import org.logdiff.live.state.OutageForecast.Outage;
 import org.logdiff.live.state.StateSummary;

@@ -8,17 +8,17 @@ import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.ReportedTransactions.Transaction;
 import org.logdiff.live.state.OutageForecast;
 import org.logdiff.live.state.OutageForecast.LongOpen;
 import org.logdiff.live.state.OutageForecast.Stage;
@@ -33,7 +33,7 @@ final class ForecastRenderer {
   private static final int MOST_FINGERPRINTS = 2;
 
   private final Page page;
-  private final Detail detail;
+  private final TextLength detail;
   private final Given given;
 
   /**
@@ -47,7 +47,7 @@ final class ForecastRenderer {
       Optional<String> classPath,
       Optional<String> stateFile) {}
 
-  ForecastRenderer(Page page, Detail detail, Given given) {
+  ForecastRenderer(Page page, TextLength detail, Given given) {
     this.page = page;
     this.detail = detail;
     this.given = given;
@@ -57,7 +57,7 @@ final class ForecastRenderer {
     OutageForecast forecast = result.report();
     List<OutageWords> outages = OutageWords.of(forecast);
     page.heading(0, RiskSection.style(forecast.answer()), verdict(forecast, outages));
-    if (detail != Detail.QUIET) {
+    if (detail != TextLength.QUIET) {
       outages(outages);
       transactions(forecast);
       gaps(forecast);
@@ -138,7 +138,7 @@ final class ForecastRenderer {
               + (each.stage().answer() == Answer.NOT_AT_RISK || given.stateFile().isEmpty()
                   ? ""
                   : fingerprints(each.fingerprints())));
-      if (detail == Detail.VERBOSE && each.stage().isCountingDown()) {
+      if (detail == TextLength.VERBOSE && each.stage().isCountingDown()) {
         for (OutageForecast.Outage outage : each.outages()) {
           page.item(4, "- ", outage.partition() + ": " + Times.until(outage.leftMs(), 0));
         }
@@ -295,9 +295,9 @@ final class ForecastRenderer {
     }
     List<String> selection =
         partitions.size() <= MOST_SELECTED
-            ? partitions.stream().map(each -> "--partition=" + Shell.word(each.toString())).toList()
+            ? partitions.stream().map(each -> "--partition=" + PosixShell.word(each.toString())).toList()
             : partitions.stream()
-                .map(each -> "--topic=" + Shell.word(each.topic()))
+                .map(each -> "--topic=" + PosixShell.word(each.topic()))
                 .distinct()
                 .toList();
     boolean isShort = selection.size() <= MOST_SELECTED;
@@ -314,17 +314,17 @@ final class ForecastRenderer {
   }
 
   private Command logdiff(String command) {
-    return Command.of(command, "--bootstrap-server " + Shell.word(given.bootstrapServer()))
+    return Command.of(command, "--bootstrap-server " + PosixShell.word(given.bootstrapServer()))
         .and(option("--command-config", given.commandConfig()))
         .and(option("--class-path", given.classPath()));
   }
 
   private static List<String> option(String name, Optional<String> value) {
-    return value.stream().map(each -> name + " " + Shell.word(each)).toList();
+    return value.stream().map(each -> name + " " + PosixShell.word(each)).toList();
   }
 
   private <T> List<T> shown(List<T> all, int most) {
-    return detail == Detail.VERBOSE || all.size() <= most ? all : all.subList(0, most);
+    return detail == TextLength.VERBOSE || all.size() <= most ? all : all.subList(0, most);
   }
 
   private void more(List<?> all, int most, String things) throws IOException {

@@ -9,7 +9,7 @@ import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.live.Observation;
 
 /** The steps that pause or resume compaction, with each shell variable set before its first use. */
@@ -43,7 +43,7 @@ public final class ForecastSteps {
 
   /** The credentials of the observation need only read, so the commands do not repeat them. */
   public static ShownStep forTools(String bootstrapServer, boolean hasLogin) {
-    Command variables = Command.of("BOOTSTRAP_SERVER=" + Shell.word(bootstrapServer));
+    Command variables = Command.of("BOOTSTRAP_SERVER=" + PosixShell.word(bootstrapServer));
     return hasLogin
         ? new ShownStep(
             "For the following commands, replace admin.properties with the file of a client that has the AlterConfigs permission on the topics:",
@@ -59,6 +59,6 @@ public final class ForecastSteps {
             namespace ->
                 new ShownStep(
                     "Where you run kubectl, set the namespace of the KafkaTopic resources, which is usually that of the brokers:",
-                    List.of(Command.of("TOPIC_NAMESPACE=" + Shell.word(namespace)))));
+                    List.of(Command.of("TOPIC_NAMESPACE=" + PosixShell.word(namespace)))));
   }
 }

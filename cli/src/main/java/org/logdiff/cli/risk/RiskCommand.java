@@ -21,8 +21,8 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
@@ -162,7 +162,7 @@ public final class RiskCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail detail = details.given(spec.commandLine(), console);
+    TextLength detail = details.given(spec.commandLine(), console);
     if (isMetadataOnly) {
       return forecast(detail);
     }
@@ -249,7 +249,7 @@ public final class RiskCommand extends ConsoleCommand {
         report -> RiskAssessment.resultOf(console.view(), report));
   }
 
-  private int forecast(Detail detail) {
+  private int forecast(TextLength detail) {
     CommandLine command = spec.commandLine();
     MetadataRisk.requireFittingOptions(command, cluster.isGiven(command), !directories.isEmpty());
     String objection = output.objection(List.of());
@@ -296,7 +296,7 @@ public final class RiskCommand extends ConsoleCommand {
     return status.and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
-  private int assess(RiskRequest request, RedactOptions.Privacy privacy, Detail detail) {
+  private int assess(RiskRequest request, RedactOptions.Privacy privacy, TextLength detail) {
     Result<RiskReport> result;
     try (ProgressLine progress = console.progress()) {
       result = assessment.apply(request, progress);
@@ -308,7 +308,7 @@ public final class RiskCommand extends ConsoleCommand {
       RiskRequest request,
       Result<RiskReport> assessed,
       RedactOptions.Privacy privacy,
-      Detail detail) {
+      TextLength detail) {
     RiskReport report = assessed.report();
     output.reportFailures(
         console,
@@ -340,7 +340,7 @@ public final class RiskCommand extends ConsoleCommand {
   }
 
   private ExitStatus write(
-      Result<RiskReport> result, KeyDisclosure keys, ToolJson tool, Detail detail) {
+      Result<RiskReport> result, KeyDisclosure keys, ToolJson tool, TextLength detail) {
     RiskReport report = result.report();
     boolean written =
         output.write(

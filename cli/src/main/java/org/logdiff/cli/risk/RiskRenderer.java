@@ -6,9 +6,9 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedSection;
@@ -30,9 +30,9 @@ public final class RiskRenderer {
   private final Paint paint;
   private final Printable printable;
   private final KeyDisclosure keys;
-  private final Detail detail;
+  private final TextLength detail;
 
-  public RiskRenderer(Paint paint, Printable printable, KeyDisclosure keys, Detail detail) {
+  public RiskRenderer(Paint paint, Printable printable, KeyDisclosure keys, TextLength detail) {
     this.paint = paint;
     this.printable = printable;
     this.keys = keys;
@@ -44,7 +44,7 @@ public final class RiskRenderer {
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
     screen.render(RiskSummary.of(result, detail), result.plan());
-    if (detail != Detail.VERBOSE) {
+    if (detail != TextLength.VERBOSE) {
       return;
     }
     page.blank();

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.replica.BrokerId;
@@ -353,7 +353,7 @@ final class RiskSection {
       page.offer(
           0,
           "For the proof, run:",
-          Command.comparison().and("-p " + Shell.word(risk.partition()), "--verbose"));
+          Command.comparison().and("-p " + PosixShell.word(risk.partition()), "--verbose"));
     }
   }
 }

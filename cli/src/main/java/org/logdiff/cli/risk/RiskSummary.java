@@ -21,8 +21,8 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
@@ -61,11 +61,11 @@ final class RiskSummary {
     causes = new Causes(findings);
   }
 
-  static Summary of(Result<RiskReport> result, Detail detail) {
+  static Summary of(Result<RiskReport> result, TextLength detail) {
     return new RiskSummary(result).summary(detail);
   }
 
-  private Summary summary(Detail detail) {
+  private Summary summary(TextLength detail) {
     long errors = partitions.stream().mapToLong(PartitionRisk::errorsElsewhere).sum();
     List<Paragraph> paragraphs = new ArrayList<>();
     Map<String, List<Needed>> byBroker = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.RescuePlan;
 import org.logdiff.analysis.advice.plan.RescuePlanner;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
-import org.logdiff.analysis.command.export.Outcome;
+import org.logdiff.analysis.command.export.LogOutcome;
 import org.logdiff.analysis.command.salvage.Salvage;
 import org.logdiff.analysis.command.salvage.SalvageReport;
 import org.logdiff.analysis.command.salvage.SalvageRequest;
@@ -60,8 +60,8 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = "  logdiff salvage /mnt/kafka1 -p foo-0 --out salvaged/foo-0 --beside /mnt/kafka2")
 public final class SalvageCommand extends ConsoleCommand {
-  private static final Map<String, Outcome> OUTCOMES =
-      Map.of("commit", Outcome.COMMITTED, "abort", Outcome.ABORTED, "open", Outcome.OPEN);
+  private static final Map<String, LogOutcome> OUTCOMES =
+      Map.of("commit", LogOutcome.COMMITTED, "abort", LogOutcome.ABORTED, "open", LogOutcome.OPEN);
 
   @Parameters(
       paramLabel = "DIR",
@@ -200,7 +200,7 @@ public final class SalvageCommand extends ConsoleCommand {
   }
 
   private SalvageRequest request() {
-    Map<Long, Outcome> stated = new HashMap<>();
+    Map<Long, LogOutcome> stated = new HashMap<>();
     for (String outcome : outcomes) {
       if (!outcome.matches("[0-9]{1,18}=(commit|abort|open)")) {
         throw problem("--outcome: '" + outcome + "' is not as in 3=commit, 3=abort or 3=open");

@@ -28,7 +28,7 @@ final class AroundCommand extends ShowingCommand {
       description = "How many entries to show before and after the offset. Default: 6.")
   private int rows;
 
-  AroundCommand(Session session) {
+  AroundCommand(ShellSession session) {
     super(session);
   }
 

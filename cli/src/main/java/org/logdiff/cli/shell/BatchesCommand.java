@@ -71,7 +71,7 @@ abstract class BatchesCommand extends SessionCommand {
   private final LineRunner runner;
   private final boolean isOfMarkers;
 
-  private BatchesCommand(Session session, LineRunner runner, boolean isOfMarkers) {
+  private BatchesCommand(ShellSession session, LineRunner runner, boolean isOfMarkers) {
     super(session);
     this.runner = runner;
     this.isOfMarkers = isOfMarkers;
@@ -86,7 +86,7 @@ abstract class BatchesCommand extends SessionCommand {
       synopsisHeading = "Usage: ",
       customSynopsis = "batches [COUNT] [OPTION...]")
   static final class All extends BatchesCommand {
-    All(Session session, LineRunner runner) {
+    All(ShellSession session, LineRunner runner) {
       super(session, runner, false);
     }
   }
@@ -100,7 +100,7 @@ abstract class BatchesCommand extends SessionCommand {
       synopsisHeading = "Usage: ",
       customSynopsis = "markers [COUNT] [OPTION...]")
   static final class Markers extends BatchesCommand {
-    Markers(Session session, LineRunner runner) {
+    Markers(ShellSession session, LineRunner runner) {
       super(session, runner, true);
     }
   }

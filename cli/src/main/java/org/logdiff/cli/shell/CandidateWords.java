@@ -17,10 +17,10 @@ import org.logdiff.format.disk.EvidenceView;
 final class CandidateWords {
   private static final int MOST_OFFSETS = 12;
 
-  private final Session session;
+  private final ShellSession session;
   private final ShellTree tree;
 
-  CandidateWords(Session session, ShellTree tree) {
+  CandidateWords(ShellSession session, ShellTree tree) {
     this.session = session;
     this.tree = tree;
   }

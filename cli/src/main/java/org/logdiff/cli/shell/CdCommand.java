@@ -28,7 +28,7 @@ final class CdCommand extends SessionCommand {
   @Parameters(arity = "0..2", paramLabel = "PLACE", description = "Where to go.")
   private List<String> words = new ArrayList<>();
 
-  CdCommand(Session session) {
+  CdCommand(ShellSession session) {
     super(session);
   }
 

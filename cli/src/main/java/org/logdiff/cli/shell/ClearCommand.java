@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
     synopsisHeading = "Usage: ",
     customSynopsis = "clear")
 final class ClearCommand extends SessionCommand {
-  ClearCommand(Session session) {
+  ClearCommand(ShellSession session) {
     super(session);
   }
 

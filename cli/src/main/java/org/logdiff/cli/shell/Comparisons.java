@@ -34,9 +34,9 @@ final class Comparisons {
   private static final long MEMORY_BYTES = 512L << 20;
   private static final int LISTED_FINDINGS = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
-  private final Session session;
+  private final ShellSession session;
 
-  Comparisons(Session session) {
+  Comparisons(ShellSession session) {
     this.session = session;
   }
 

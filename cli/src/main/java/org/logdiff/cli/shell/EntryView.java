@@ -22,9 +22,9 @@ final class EntryView {
   private static final int CUT_BYTES = 256;
   private static final int ROWS_BESIDE = 3;
 
-  private final Session session;
+  private final ShellSession session;
 
-  EntryView(Session session) {
+  EntryView(ShellSession session) {
     this.session = session;
   }
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
     synopsisHeading = "Usage: ",
     customSynopsis = "exit")
 final class ExitCommand extends SessionCommand {
-  ExitCommand(Session session) {
+  ExitCommand(ShellSession session) {
     super(session);
   }
 

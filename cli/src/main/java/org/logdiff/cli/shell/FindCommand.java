@@ -65,7 +65,7 @@ final class FindCommand extends ShowingCommand {
 
   private final LineRunner runner;
 
-  FindCommand(Session session, LineRunner runner) {
+  FindCommand(ShellSession session, LineRunner runner) {
     super(session);
     this.runner = runner;
   }

@@ -26,7 +26,7 @@ final class FindingCommand extends ShowingCommand {
       description = "Its number in 'findings', or its id if only one finding has it.")
   private String which;
 
-  FindingCommand(Session session) {
+  FindingCommand(ShellSession session) {
     super(session);
   }
 

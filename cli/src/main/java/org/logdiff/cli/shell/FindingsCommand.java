@@ -71,7 +71,7 @@ final class FindingsCommand extends ShowingCommand {
 
   private final Map<String, KeyWord> keyWords = new HashMap<>();
 
-  FindingsCommand(Session session) {
+  FindingsCommand(ShellSession session) {
     super(session);
   }
 

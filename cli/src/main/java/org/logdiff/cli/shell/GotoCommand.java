@@ -50,7 +50,7 @@ final class GotoCommand extends ShowingCommand {
       description = "The time or mark.")
   private List<String> rest = new ArrayList<>();
 
-  GotoCommand(Session session) {
+  GotoCommand(ShellSession session) {
     super(session);
   }
 

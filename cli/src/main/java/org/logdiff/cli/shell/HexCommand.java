@@ -19,7 +19,7 @@ final class HexCommand extends ShowingCommand {
 
   private final LineRunner runner;
 
-  HexCommand(Session session, LineRunner runner) {
+  HexCommand(ShellSession session, LineRunner runner) {
     super(session);
     this.runner = runner;
   }

@@ -18,7 +18,7 @@ final class HistoryCommand extends SessionCommand {
       description = "How many. Default: 20.")
   private int most;
 
-  HistoryCommand(Session session) {
+  HistoryCommand(ShellSession session) {
     super(session);
   }
 

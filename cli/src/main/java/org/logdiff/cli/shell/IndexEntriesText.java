@@ -22,12 +22,12 @@ import org.logdiff.format.layout.SmallFile;
 
 /** The replicas' .txnindex entries for one transaction, side by side. */
 final class IndexEntriesText {
-  private final Session session;
+  private final ShellSession session;
   private final Page page;
   private final long producerId;
   private final List<String> gaps = new ArrayList<>();
 
-  IndexEntriesText(Session session, Page page, long producerId) {
+  IndexEntriesText(ShellSession session, Page page, long producerId) {
     this.session = session;
     this.page = page;
     this.producerId = producerId;

@@ -12,7 +12,7 @@ import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.JsonDocument;
 
 /** Prints the rows of a list as the objects of {@code inspect --json} and of the evidence. */
-record JsonRows(Session session) {
+record JsonRows(ShellSession session) {
   /**
    * @param control the type of a batch's transaction marker, where its record has that field
    */

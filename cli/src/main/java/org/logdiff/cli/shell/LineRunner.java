@@ -39,7 +39,7 @@ final class LineRunner {
           "txnindex",
           "'inspect *.txnindex' lists the aborted transactions of each replica");
 
-  private final Session session;
+  private final ShellSession session;
   private final CommandLineCommands base;
   private final ShellTree tree;
   private final SessionDefaults defaults;
@@ -48,7 +48,7 @@ final class LineRunner {
   /**
    * @param echoes whether commands are shown after the prompt, as on a terminal
    */
-  LineRunner(Session session, CommandLineCommands base, boolean echoes) {
+  LineRunner(ShellSession session, CommandLineCommands base, boolean echoes) {
     this.session = session;
     this.echoes = echoes;
     this.base = base;

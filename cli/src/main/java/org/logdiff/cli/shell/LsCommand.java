@@ -38,7 +38,7 @@ final class LsCommand extends SessionCommand {
       description = "List each partition of Kafka's internal topics too.")
   private boolean listsAll;
 
-  LsCommand(Session session) {
+  LsCommand(ShellSession session) {
     super(session);
   }
 

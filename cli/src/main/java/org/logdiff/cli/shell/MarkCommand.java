@@ -15,7 +15,7 @@ final class MarkCommand extends SessionCommand {
   @Parameters(arity = "0..1", paramLabel = "NAME", description = "A name for the mark.")
   private String name;
 
-  MarkCommand(Session session) {
+  MarkCommand(ShellSession session) {
     super(session);
   }
 

@@ -19,7 +19,7 @@ import org.logdiff.cli.output.text.OutcomeWords;
  */
 record MissingMarker(OffsetRange offsets, String replica, Supplier<Comparisons.Numbered> found) {
   /** Those of the current partition that a filter takes. */
-  static List<MissingMarker> from(Session session, BatchFilter filter) throws NotHere {
+  static List<MissingMarker> from(ShellSession session, BatchFilter filter) throws NotHere {
     List<HeldReplica> replicas = session.allReplicas();
     if (replicas.size() < 2) {
       return List.of();

@@ -20,7 +20,7 @@ final class NoteCommand extends SessionCommand {
   @Parameters(arity = "0..*", paramLabel = "TEXT", description = "The text of the note.")
   private List<String> words = new ArrayList<>();
 
-  NoteCommand(Session session) {
+  NoteCommand(ShellSession session) {
     super(session);
   }
 

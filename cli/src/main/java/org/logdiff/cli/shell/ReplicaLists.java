@@ -43,7 +43,7 @@ final class ReplicaLists {
   /** From this width on, the long form has the producer and the time too. */
   private static final int WIDE_COLUMNS = 110;
 
-  private final Session session;
+  private final ShellSession session;
   private final BatchFilter filter;
   private final List<String> names;
   private final List<LogSteps> logs;
@@ -66,7 +66,7 @@ final class ReplicaLists {
     JSON
   }
 
-  ReplicaLists(Session session, BatchFilter filter) throws NotHere {
+  ReplicaLists(ShellSession session, BatchFilter filter) throws NotHere {
     this.session = session;
     this.filter = filter;
     List<HeldReplica> replicas =

@@ -15,11 +15,11 @@ final class SearchProgress implements AutoCloseable {
   /** Most steps read less than this, and so never list the segments to learn their size. */
   private static final long BYTES_BETWEEN_UPDATES = 4L << 20;
 
-  private final Session session;
+  private final ShellSession session;
   private final boolean isBackward;
   private final ProgressLine line;
 
-  SearchProgress(Session session, boolean isBackward) {
+  SearchProgress(ShellSession session, boolean isBackward) {
     this.session = session;
     this.isBackward = isBackward;
     this.line = session.console().progress();

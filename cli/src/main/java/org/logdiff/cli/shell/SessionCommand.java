@@ -22,13 +22,13 @@ abstract class SessionCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  private final Session session;
+  private final ShellSession session;
 
-  SessionCommand(Session session) {
+  SessionCommand(ShellSession session) {
     this.session = session;
   }
 
-  final Session session() {
+  final ShellSession session() {
     return session;
   }
 

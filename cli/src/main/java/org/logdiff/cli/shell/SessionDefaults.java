@@ -34,10 +34,10 @@ import picocli.CommandLine.ParseResult;
 final class SessionDefaults {
   private static final String PARTITION = "--partition";
 
-  private final Session session;
+  private final ShellSession session;
   private final ShellTree tree;
 
-  SessionDefaults(Session session, ShellTree tree) {
+  SessionDefaults(ShellSession session, ShellTree tree) {
     this.session = session;
     this.tree = tree;
   }

@@ -32,7 +32,7 @@ final class SetCommand extends SessionCommand {
   @Parameters(index = "1", arity = "0..1", paramLabel = "CHOICE", description = "Default: on.")
   private String choice = "on";
 
-  SetCommand(Session session) {
+  SetCommand(ShellSession session) {
     super(session);
   }
 

@@ -11,12 +11,12 @@ import org.logdiff.cli.console.Console;
 
 /** Takes a session's commands from arguments or from a stream. */
 final class Shell {
-  private final Session session;
+  private final ShellSession session;
   private final LineRunner runner;
   private final CommandLineCommands base;
   private volatile boolean isWaiting;
 
-  Shell(Session session, LineRunner runner, CommandLineCommands base) {
+  Shell(ShellSession session, LineRunner runner, CommandLineCommands base) {
     this.session = session;
     this.runner = runner;
     this.base = base;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The shell's own commands, in the order of its help: the way from a finding to the bytes. */
 public final class ShellCommands {
-  private static final Map<String, BiFunction<Session, LineRunner, Object>> OWN =
+  private static final Map<String, BiFunction<ShellSession, LineRunner, Object>> OWN =
       new LinkedHashMap<>();
 
   static {
@@ -30,7 +30,7 @@ public final class ShellCommands {
     OWN.put("cd", (session, runner) -> new CdCommand(session));
     OWN.put("mark", (session, runner) -> new MarkCommand(session));
     OWN.put("note", (session, runner) -> new NoteCommand(session));
-    OWN.put("export", ExportCommand::new);
+    OWN.put("export", SessionExportCommand::new);
     OWN.put("history", (session, runner) -> new HistoryCommand(session));
     OWN.put("clear", (session, runner) -> new ClearCommand(session));
     OWN.put("exit", (session, runner) -> new ExitCommand(session));
@@ -43,7 +43,7 @@ public final class ShellCommands {
     return OWN.keySet();
   }
 
-  static Object of(String name, Session session, LineRunner runner) {
+  static Object of(String name, ShellSession session, LineRunner runner) {
     return OWN.get(name).apply(session, runner);
   }
 

@@ -17,7 +17,7 @@ final class ShellCompleter implements Completer {
   private final ShellTree tree;
   private final CandidateWords candidates;
 
-  ShellCompleter(Session session, ShellTree tree) {
+  ShellCompleter(ShellSession session, ShellTree tree) {
     this.tree = tree;
     this.candidates = new CandidateWords(session, tree);
   }

@@ -94,7 +94,7 @@ public final class ShellStart {
     if (commands.isEmpty() && process.isInteractive()) {
       return atTerminal(holdings, start.get());
     }
-    Session session = new Session(process, holdings, settings, start.get());
+    ShellSession session = new ShellSession(process, holdings, settings, start.get());
     Shell shell = new Shell(session, new LineRunner(session, base, echoes), base);
     int status = commands.isEmpty() ? shell.run(false) : shell.run(commands);
     return holdings.held().failures().isEmpty()
@@ -121,7 +121,7 @@ public final class ShellStart {
                 return pager[0];
               },
               interruption);
-      Session session = new Session(console, holdings, settings, start);
+      ShellSession session = new ShellSession(console, holdings, settings, start);
       LineRunner runner = new LineRunner(session, base, false);
       greet(session);
       return new TerminalShell(terminal, interruption, pager[0])
@@ -133,7 +133,7 @@ public final class ShellStart {
   }
 
   /** Whoever sees this for the first time, in the middle of an incident, must know how to begin. */
-  private static void greet(Session session) {
+  private static void greet(ShellSession session) {
     Holdings holdings = session.holdings();
     int brokers = Math.min(holdings.names().count(), holdings.brokers().size());
     int controllers = holdings.brokers().size() - brokers;
@@ -155,7 +155,7 @@ public final class ShellStart {
   /** One that cannot move its cursor, or a program in its place: the system edits the line. */
   private int atDumbTerminal(Holdings holdings, Position start, Interruption interruption) {
     Console console = process.within(results -> results, interruption);
-    Session session = new Session(console, holdings, settings, start);
+    ShellSession session = new ShellSession(console, holdings, settings, start);
     LineRunner runner = new LineRunner(session, base, false);
     Shell shell = new Shell(session, runner, base);
     greet(session);

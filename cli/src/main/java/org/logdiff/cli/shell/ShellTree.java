@@ -29,11 +29,11 @@ final class ShellTree {
       })
   private static final class Root {}
 
-  private final Session session;
+  private final ShellSession session;
   private final CommandLineCommands base;
   private final LineRunner runner;
 
-  ShellTree(Session session, CommandLineCommands base, LineRunner runner) {
+  ShellTree(ShellSession session, CommandLineCommands base, LineRunner runner) {
     this.session = session;
     this.base = base;
     this.runner = runner;

@@ -37,7 +37,7 @@ final class ShowCommand extends ShowingCommand {
 
   private final LineRunner runner;
 
-  ShowCommand(Session session, LineRunner runner) {
+  ShowCommand(ShellSession session, LineRunner runner) {
     super(session);
     this.runner = runner;
   }
@@ -70,7 +70,7 @@ final class ShowCommand extends ShowingCommand {
    *
    * @param given null for the current offset
    */
-  static int inspect(Session session, LineRunner runner, Long given, List<String> options)
+  static int inspect(ShellSession session, LineRunner runner, Long given, List<String> options)
       throws NotHere {
     long here = session.offset(given);
     session.move(session.position().at(here));
@@ -99,7 +99,7 @@ final class ShowCommand extends ShowingCommand {
   }
 
   /** A lost record has no bytes, so the first record that its finding cites is shown instead. */
-  private static Optional<Long> citedInstead(Session session, long here) throws NotHere {
+  private static Optional<Long> citedInstead(ShellSession session, long here) throws NotHere {
     if (session.findingHere().isEmpty() || hasEntry(session, here)) {
       return Optional.empty();
     }
@@ -116,7 +116,7 @@ final class ShowCommand extends ShowingCommand {
     return Optional.of(cited.get().offset());
   }
 
-  private static boolean hasEntry(Session session, long offset) throws NotHere {
+  private static boolean hasEntry(ShellSession session, long offset) throws NotHere {
     return session.replicas().stream()
         .anyMatch(replica -> session.steps(replica).at(offset).isPresent());
   }

@@ -12,7 +12,7 @@ abstract class ShowingCommand extends SessionCommand {
   @Option(names = "--show-values", description = "Show values, for this command only.")
   private boolean showsValues;
 
-  ShowingCommand(Session session) {
+  ShowingCommand(ShellSession session) {
     super(session);
   }
 

@@ -29,7 +29,7 @@ abstract class StepCommand extends ShowingCommand {
 
   private final boolean isBackward;
 
-  private StepCommand(Session session, LineRunner runner, boolean isBackward) {
+  private StepCommand(ShellSession session, LineRunner runner, boolean isBackward) {
     super(session);
     this.runner = runner;
     this.isBackward = isBackward;
@@ -45,7 +45,7 @@ abstract class StepCommand extends ShowingCommand {
       synopsisHeading = "Usage: ",
       customSynopsis = "next [COUNT] [record | batch | marker | tombstone]")
   static final class Next extends StepCommand {
-    Next(Session session, LineRunner runner) {
+    Next(ShellSession session, LineRunner runner) {
       super(session, runner, false);
     }
   }
@@ -60,7 +60,7 @@ abstract class StepCommand extends ShowingCommand {
       synopsisHeading = "Usage: ",
       customSynopsis = "prev [COUNT] [record | batch | marker | tombstone]")
   static final class Previous extends StepCommand {
-    Previous(Session session, LineRunner runner) {
+    Previous(ShellSession session, LineRunner runner) {
       super(session, runner, true);
     }
   }

@@ -16,12 +16,12 @@ import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Steps that are taken on all replicas that the position means, in step. */
 final class Steps {
-  private final Session session;
+  private final ShellSession session;
 
   /** Whether what was not found may only not have been read. */
   private boolean isUnread;
 
-  Steps(Session session) {
+  Steps(ShellSession session) {
     this.session = session;
   }
 

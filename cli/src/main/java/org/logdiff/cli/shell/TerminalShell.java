@@ -39,7 +39,7 @@ final class TerminalShell {
   }
 
   /** Runs commands until the user leaves. */
-  int run(Session session, LineRunner runner, Optional<Path> historyFile) {
+  int run(ShellSession session, LineRunner runner, Optional<Path> historyFile) {
     LineReader reader = reader(session, runner, historyFile);
     session.measureBy(this::width, terminal::getHeight);
     session.console().layOutComplaintsBy(text -> String.join("\n", Wrapping.of(text, width())));
@@ -119,7 +119,7 @@ final class TerminalShell {
     }
   }
 
-  private LineReader reader(Session session, LineRunner runner, Optional<Path> historyFile) {
+  private LineReader reader(ShellSession session, LineRunner runner, Optional<Path> historyFile) {
     DefaultParser parser = new DefaultParser();
     parser.setEofOnUnclosedQuote(false);
     LineReaderBuilder builder =
@@ -143,7 +143,7 @@ final class TerminalShell {
     return lines;
   }
 
-  private void pipe(Session session, LineRunner runner, CommandWords.Line line) {
+  private void pipe(ShellSession session, LineRunner runner, CommandWords.Line line) {
     ProcessBuilder builder =
         new ProcessBuilder("sh", "-c", line.program().orElseThrow())
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)

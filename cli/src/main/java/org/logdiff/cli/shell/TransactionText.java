@@ -37,7 +37,7 @@ final class TransactionText {
   private static final int FIRST_RECORDS = 5;
   private static final int MOST_ENTRIES = 8;
 
-  private final Session session;
+  private final ShellSession session;
   private final Page page;
   private final TopicPartition partition;
   private final TransactionBatches transaction;
@@ -48,7 +48,7 @@ final class TransactionText {
    * @param findings those about this transaction
    */
   TransactionText(
-      Session session,
+      ShellSession session,
       TopicPartition partition,
       TransactionBatches transaction,
       List<Comparisons.Numbered> findings) {

@@ -40,7 +40,7 @@ final class TxnCommand extends ShowingCommand {
   private final Map<String, LogSteps> logs = new LinkedHashMap<>();
   private TopicPartition partition;
 
-  TxnCommand(Session session) {
+  TxnCommand(ShellSession session) {
     super(session);
   }
 

@@ -42,7 +42,7 @@ final class WhyCommand extends ShowingCommand {
   @Parameters(arity = "0..1", paramLabel = "OFFSET", description = "Default: where you are.")
   private Long offset;
 
-  WhyCommand(Session session) {
+  WhyCommand(ShellSession session) {
     super(session);
   }
 

@@ -26,8 +26,8 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.EarlyNotices;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
@@ -141,7 +141,7 @@ public final class StartCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail detail = details.given(spec.commandLine(), console);
+    TextLength detail = details.given(spec.commandLine(), console);
     Optional<MetadataVersions> readable =
         release == null ? Optional.of(MetadataVersions.any()) : MetadataVersions.of(release);
     if (readable.isEmpty()) {
@@ -228,7 +228,7 @@ public final class StartCommand extends ConsoleCommand {
       ComparisonRequest comparison,
       Optional<ComparisonReport> streamed,
       RedactOptions.Privacy privacy,
-      Detail detail) {
+      TextLength detail) {
 
     Result<StartReport> result =
         new Starts(console.view(), request)

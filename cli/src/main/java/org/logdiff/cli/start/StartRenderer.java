@@ -18,9 +18,9 @@ import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.command.start.Recovery;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
 import org.logdiff.analysis.diagnosis.assess.FaultyPart;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
@@ -37,10 +37,10 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.EffectLines;
@@ -69,9 +69,9 @@ public final class StartRenderer {
 
   private final Paint paint;
   private final Printable printable;
-  private final Detail detail;
+  private final TextLength detail;
 
-  public StartRenderer(Paint paint, Printable printable, Detail detail) {
+  public StartRenderer(Paint paint, Printable printable, TextLength detail) {
     this.paint = paint;
     this.printable = printable;
     this.detail = detail;
@@ -86,7 +86,7 @@ public final class StartRenderer {
             report.notExamined().stream()
                 .filter(note -> !note.has(NotExamined.Cause.MARKER_MAY_BE_SKIPPED))
                 .toList());
-    if (detail != Detail.VERBOSE && isAllSafe(result, gaps)) {
+    if (detail != TextLength.VERBOSE && isAllSafe(result, gaps)) {
       Summary summary = allSafe(report, gaps);
       screen.head(summary);
       warnOfSkippedMarkers(report, page);
@@ -102,7 +102,7 @@ public final class StartRenderer {
       all.addAll(own);
       Summary summary = summary(broker, new Causes(own), report, gaps);
       style = summary.style() == Style.GOOD ? style : summary.style();
-      if (detail != Detail.QUIET) {
+      if (detail != TextLength.QUIET) {
         page.blank();
       }
       screen.head(summary);
@@ -110,20 +110,20 @@ public final class StartRenderer {
     // Among brokers alone, the latest copy matters only if one must be restored.
     boolean matters = QuorumLines.hasVoter(report.quorum()) || hasFindingInMetadataLog(result);
     Optional<String> quorum = QuorumLines.inSentences(report.quorum()).filter(any -> matters);
-    if (quorum.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
+    if (quorum.isPresent() && (detail == TextLength.SUMMARY || detail == TextLength.PLAN)) {
       if (!all.isEmpty()) {
         page.blank();
       }
       page.paragraph(2, quorum.get());
     }
-    if (!report.otherErrors().isEmpty() && detail != Detail.QUIET) {
+    if (!report.otherErrors().isEmpty() && detail != TextLength.QUIET) {
       page.blank();
       page.offer(2, onOtherBrokers(placed(report.otherErrors())), Command.comparison());
     }
     warnOfSkippedMarkers(report, page);
     Plan plan = result.plan();
     new PlanSection(page).render(plan, detail);
-    if (detail == Detail.VERBOSE) {
+    if (detail == TextLength.VERBOSE) {
       proof(report, page);
       screen.failures(report.failures());
     } else {
@@ -141,7 +141,7 @@ public final class StartRenderer {
             .distinct()
             .sorted()
             .toList();
-    if (!partitions.isEmpty() && detail != Detail.QUIET) {
+    if (!partitions.isEmpty() && detail != TextLength.QUIET) {
       page.blank();
       page.heading(
           2,
@@ -532,7 +532,7 @@ public final class StartRenderer {
                 Phrases.count(recovery.segments(), "segment", "segments"),
                 Phrases.count(recovery.partitions(), "partition", "partitions"));
     if (recovery.estimatedMs() < NOTICED_MS) {
-      return detail == Detail.VERBOSE ? Optional.of(amount + ".") : Optional.empty();
+      return detail == TextLength.VERBOSE ? Optional.of(amount + ".") : Optional.empty();
     }
     return Optional.of(
         "%s; the largest: %s. With one recovery thread for each log dir, that takes about %s from the page cache, and %s from disks that deliver %s a second. Startup probes must allow for it."

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.repair.Clearance;
 import org.logdiff.analysis.advice.repair.Gate;
 import org.logdiff.analysis.advice.repair.KeyChange;
 import org.logdiff.analysis.advice.repair.Rebuild;
+import org.logdiff.analysis.advice.repair.RebuildClearance;
 import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.analysis.advice.repair.SavedIndex;
 import org.logdiff.analysis.advice.repair.SavedKey;
@@ -107,10 +107,10 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
   }
 
   /** One sentence for all partitions with the same clearance, and the gravest first. */
-  Set<Clearance> showClearances(boolean canFetch, Consumer<String> out) {
-    Map<Clearance, Map<String, List<String>>> names = new EnumMap<>(Clearance.class);
+  Set<RebuildClearance> showClearances(boolean canFetch, Consumer<String> out) {
+    Map<RebuildClearance, Map<String, List<String>>> names = new EnumMap<>(RebuildClearance.class);
     for (Rebuild each : rebuilds) {
-      Clearance clearance = gate.clear(each, canFetch);
+      RebuildClearance clearance = gate.clear(each, canFetch);
       names
           .computeIfAbsent(clearance, any -> new LinkedHashMap<>())
           .computeIfAbsent(words(clearance, each), any -> new ArrayList<>())
@@ -124,7 +124,7 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
     return names.keySet();
   }
 
-  private static String words(Clearance clearance, Rebuild rebuild) {
+  private static String words(RebuildClearance clearance, Rebuild rebuild) {
     String replica = "the replica of broker " + rebuild.broker();
     return switch (clearance) {
       case SOURCE_IS_DAMAGED ->

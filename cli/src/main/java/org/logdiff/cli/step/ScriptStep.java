@@ -18,15 +18,15 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.advice.repair.AnswerStore;
 import org.logdiff.analysis.advice.repair.BackupCheck;
 import org.logdiff.analysis.advice.repair.BadInput;
-import org.logdiff.analysis.advice.repair.Clearance;
 import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.analysis.advice.repair.Decisions;
 import org.logdiff.analysis.advice.repair.Gate;
 import org.logdiff.analysis.advice.repair.PresentLogs;
+import org.logdiff.analysis.advice.repair.RebuildClearance;
+import org.logdiff.analysis.advice.repair.RepairVerification;
 import org.logdiff.analysis.advice.repair.SavedIndex;
 import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.analysis.advice.repair.Undo;
-import org.logdiff.analysis.advice.repair.Verification;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.decide.Answers;
@@ -334,14 +334,14 @@ public final class ScriptStep extends ConsoleCommand {
       result.showFile(backupDirectory, this::say);
       return 0;
     }
-    Set<Clearance> clearances = result.showClearances(!cannotFetch, this::say);
-    if (clearances.stream().anyMatch(Clearance::isRefused)) {
+    Set<RebuildClearance> clearances = result.showClearances(!cannotFetch, this::say);
+    if (clearances.stream().anyMatch(RebuildClearance::isRefused)) {
       return REFUSED;
     }
     result.showKeys(backupDirectory, this::say);
     Files.writeString(
         work.resolve("doubted"),
-        clearances.stream().anyMatch(Clearance::needsApproval) ? "true" : "");
+        clearances.stream().anyMatch(RebuildClearance::needsApproval) ? "true" : "");
     return 0;
   }
 
@@ -365,7 +365,7 @@ public final class ScriptStep extends ConsoleCommand {
         Files.readAllLines(work.resolve("decided.expired")).stream()
             .map(line -> line.split(" ", -1))
             .collect(Collectors.toMap(fields -> fields[0], fields -> Long.valueOf(fields[1])));
-    new Verification(decisions, copies(), this::say).check(wanted(decisions), expiredOffsets);
+    new RepairVerification(decisions, copies(), this::say).check(wanted(decisions), expiredOffsets);
     save(decisions);
   }
 }

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
@@ -34,7 +34,7 @@ final class FiguresSection {
     table(
         "topic",
         report.topics().stream()
-            .sorted(Comparator.comparing(SurveyReport.OfTopic::figures, Figures.MOST_HOLDING_FIRST))
+            .sorted(Comparator.comparing(SurveyReport.OfTopic::figures, HealthFigures.MOST_HOLDING_FIRST))
             .map(each -> Map.entry(each.topic(), each.figures()))
             .toList(),
         most);
@@ -62,7 +62,7 @@ final class FiguresSection {
             + " Lag is in offsets.");
   }
 
-  private void table(String heading, List<Map.Entry<String, Figures>> rows, int most)
+  private void table(String heading, List<Map.Entry<String, HealthFigures>> rows, int most)
       throws IOException {
     Columns table =
         new Columns(
@@ -76,8 +76,8 @@ final class FiguresSection {
             "rec/txn",
             "lag",
             "held");
-    for (Map.Entry<String, Figures> row : rows.subList(0, Math.min(most, rows.size()))) {
-      Figures figures = row.getValue();
+    for (Map.Entry<String, HealthFigures> row : rows.subList(0, Math.min(most, rows.size()))) {
+      HealthFigures figures = row.getValue();
       table.add(
           row.getKey(),
           Long.toString(figures.committed() + figures.aborted()),

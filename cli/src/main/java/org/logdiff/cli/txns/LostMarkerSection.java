@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.analysis.report.FindingGroup;
@@ -103,11 +103,11 @@ record LostMarkerSection(List<LostMarker> lost) {
             .and(
                 partitions.size() == 1
                         && !(isOfCluster && lost.stream().anyMatch(LostMarker::isOnAllReplicas))
-                    ? List.of("-p " + Shell.word(partitions.get(0)))
+                    ? List.of("-p " + PosixShell.word(partitions.get(0)))
                     // Of a running cluster, the comparison otherwise fetches only the compacted
                     // topics.
                     : partitions.stream()
-                        .map(each -> "-t " + Shell.word(each.substring(0, each.lastIndexOf('-'))))
+                        .map(each -> "-t " + PosixShell.word(each.substring(0, each.lastIndexOf('-'))))
                         .distinct()
                         .toList()));
     page.blank();

@@ -11,8 +11,8 @@ import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.SiblingStatement;
 import org.logdiff.analysis.transaction.listing.Standstill;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
@@ -25,7 +25,7 @@ final class StuckLsoSection {
     this.page = page;
   }
 
-  void render(TransactionsReport report, Detail detail) throws IOException {
+  void render(TransactionsReport report, TextLength detail) throws IOException {
     if (report.standstill().isEmpty()) {
       return;
     }
@@ -41,12 +41,12 @@ final class StuckLsoSection {
             + replica.lastStableOffset());
     page.item(2, "- ", waiting(stuck, replica, detail));
     List<Outlook> open = report.fates().open();
-    int most = detail == Detail.VERBOSE ? open.size() : FindingGroup.FEW;
+    int most = detail == TextLength.VERBOSE ? open.size() : FindingGroup.FEW;
     List<Outlook> shown =
         open.stream().sorted(Comparator.comparing(Outlook::waiting)).limit(most).toList();
     for (Outlook outlook : shown) {
       page.item(2, "- ", OutlookWords.holder(outlook) + " " + OutlookWords.waiting(outlook));
-      if (detail == Detail.VERBOSE) {
+      if (detail == TextLength.VERBOSE) {
         coordinator(outlook, report);
       }
     }
@@ -75,10 +75,10 @@ final class StuckLsoSection {
     return report.fates().open().stream().anyMatch(Outlook::isStuck);
   }
 
-  private static String waiting(Standstill stuck, ListedReplica replica, Detail detail) {
+  private static String waiting(Standstill stuck, ListedReplica replica, TextLength detail) {
     return Phrases.count(stuck.records(), "record is", "records are")
         + " held back"
-        + (detail == Detail.VERBOSE
+        + (detail == TextLength.VERBOSE
             ? " (%s, %s, %s, %s)"
                 .formatted(
                     Phrases.count(

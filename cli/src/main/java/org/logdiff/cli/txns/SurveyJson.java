@@ -3,7 +3,7 @@ package org.logdiff.cli.txns;
 import java.util.List;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
 import org.logdiff.cli.output.json.BrokerName;
@@ -114,7 +114,7 @@ public record SurveyJson(
       Double heldShare,
       Long fromMs,
       Long untilMs) {
-    static FiguresJson of(Figures figures) {
+    static FiguresJson of(HealthFigures figures) {
       return new FiguresJson(
           figures.committed(),
           figures.aborted(),

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
-import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
@@ -20,14 +20,14 @@ public final class SurveyMetrics {
   /** Flink makes up a new transactional id for each checkpoint. */
   private static final int MOST_IDS = 100;
 
-  private record Figure(String name, String help, Function<Figures, Number> value) {}
+  private record Figure(String name, String help, Function<HealthFigures, Number> value) {}
 
   private static final List<Figure> FIGURES =
       List.of(
           new Figure(
               "abort_ratio",
               "Share of the ended transactions that were aborted.",
-              Figures::abortShare),
+              HealthFigures::abortShare),
           new Figure(
               "median_duration_seconds",
               "From the first record (producer's clock) to the marker (broker's clock).",
@@ -36,19 +36,19 @@ public final class SurveyMetrics {
               "p99_duration_seconds",
               "The 99th percentile of the same durations.",
               figures -> seconds(figures.percentile99Ms())),
-          new Figure("markers_per_second", "COMMIT and ABORT markers.", Figures::markersPerSecond),
+          new Figure("markers_per_second", "COMMIT and ABORT markers.", HealthFigures::markersPerSecond),
           new Figure(
               "records_per_transaction",
               "The mean in one partition.",
-              Figures::recordsPerTransaction),
+              HealthFigures::recordsPerTransaction),
           new Figure(
               "stable_offset_lag",
               "The most offsets between last stable offset and log end in one partition.",
-              Figures::stableOffsetLag),
+              HealthFigures::stableOffsetLag),
           new Figure(
               "held_ratio",
               "Share of the time in which the last stable offset was held back.",
-              Figures::heldShare));
+              HealthFigures::heldShare));
 
   private SurveyMetrics() {}
 
@@ -68,12 +68,12 @@ public final class SurveyMetrics {
         "last_timeout_timestamp_seconds",
         "When a transaction last timed out, by the coordinator's clock.",
         timeouts);
-    Map<String, Figures> topics = new TreeMap<>();
+    Map<String, HealthFigures> topics = new TreeMap<>();
     report
         .topics()
         .forEach(each -> topics.put(Metrics.label("topic", each.topic()), each.figures()));
     figures("topic_", topics, metrics);
-    Map<String, Figures> ids = new TreeMap<>();
+    Map<String, HealthFigures> ids = new TreeMap<>();
     report.producers().stream()
         .limit(MOST_IDS)
         .forEach(
@@ -116,7 +116,7 @@ public final class SurveyMetrics {
         "stuck_records", "Records behind a transaction that is overdue or will not end.", stuck);
   }
 
-  private static void figures(String prefix, Map<String, Figures> byLabels, Metrics metrics)
+  private static void figures(String prefix, Map<String, HealthFigures> byLabels, Metrics metrics)
       throws IOException {
     for (Figure figure : FIGURES) {
       Map<String, Number> known = new TreeMap<>();

@@ -16,10 +16,10 @@ import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -31,7 +31,7 @@ import org.logdiff.cli.output.text.Timeouts;
  *
  * @param most how many entries each list has
  */
-public record SurveyRenderer(Paint paint, Printable printable, Detail detail, int most) {
+public record SurveyRenderer(Paint paint, Printable printable, TextLength detail, int most) {
   private static final int INDENT = 2;
   private static final int GROUPS_NAMED = 4;
 
@@ -42,7 +42,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
     if (report.partitions() > 0) {
       title(report, filter, page);
     }
-    if (report.partitions() > 0 && detail != Detail.QUIET) {
+    if (report.partitions() > 0 && detail != TextLength.QUIET) {
       new LostMarkerSection(report.lostMarkers()).render(page, most, report.isOfCluster());
       if (filter.open() || !filter.aborted()) {
         blocked(report, page);
@@ -194,7 +194,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
                 blocked.lastStableOffset(),
                 Phrases.count(blocked.waitingRecords(), "record waits", "records wait"),
                 leader(blocked)));
-    List<Outlook> open = detail == Detail.VERBOSE ? blocked.open() : List.of(worst);
+    List<Outlook> open = detail == TextLength.VERBOSE ? blocked.open() : List.of(worst);
     for (Outlook outlook : open) {
       page.item(INDENT, "- ", OutlookWords.holder(outlook) + " " + OutlookWords.waiting(outlook));
     }
@@ -229,7 +229,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
               .filter(group -> group.isWaiting() == isWaiting)
               .map(BlockedPartition.Group::group)
               .toList();
-      int named = detail == Detail.VERBOSE ? names.size() : Math.min(GROUPS_NAMED, names.size());
+      int named = detail == TextLength.VERBOSE ? names.size() : Math.min(GROUPS_NAMED, names.size());
       if (!names.isEmpty()) {
         sentences.add(
             (isWaiting ? "Groups that wait there: " : "Groups that have not got there yet: ")

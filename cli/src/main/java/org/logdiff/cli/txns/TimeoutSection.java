@@ -3,7 +3,7 @@ package org.logdiff.cli.txns;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortedData;
 import org.logdiff.analysis.report.OffsetRange;
@@ -89,8 +89,8 @@ final class TimeoutSection {
       Abort last = withRecords.get(withRecords.size() - 1);
       recovery(
           isFetched || page.isOfSlimCopies()
-              ? List.of(isFetched ? "DIR" : Command.DIRS, "-p " + Shell.word(last.partition()))
-              : List.of(Shell.path(last.directory())),
+              ? List.of(isFetched ? "DIR" : Command.DIRS, "-p " + PosixShell.word(last.partition()))
+              : List.of(PosixShell.path(last.directory())),
           new OffsetRange(last.data().firstOffset(), last.data().lastOffset()),
           last.data().producerId(),
           withRecords.size() > 1);

@@ -6,8 +6,8 @@ import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.Remark;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 
@@ -24,8 +24,8 @@ final class TransactionRemarks {
     this.page = page;
   }
 
-  void render(TransactionsReport report, Detail detail) throws IOException {
-    int most = detail == Detail.VERBOSE ? SHOWN : FindingGroup.FEW;
+  void render(TransactionsReport report, TextLength detail) throws IOException {
+    int most = detail == TextLength.VERBOSE ? SHOWN : FindingGroup.FEW;
     long count = 0;
     for (ListedTransaction transaction : report.transactions()) {
       for (Remark remark : transaction.remarks()) {

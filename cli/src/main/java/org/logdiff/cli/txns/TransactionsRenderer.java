@@ -16,10 +16,10 @@ import org.logdiff.analysis.transaction.listing.Seen;
 import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -35,14 +35,14 @@ public final class TransactionsRenderer {
   private final EvidenceView view;
   private final Paint paint;
   private final Printable printable;
-  private final Detail detail;
+  private final TextLength detail;
   private final int mostEnded;
 
   /**
    * @param mostEnded how many of the transactions that have ended are listed, the last ones
    */
   public TransactionsRenderer(
-      EvidenceView view, Paint paint, Printable printable, Detail detail, int mostEnded) {
+      EvidenceView view, Paint paint, Printable printable, TextLength detail, int mostEnded) {
     this.view = view;
     this.paint = paint;
     this.printable = printable;
@@ -60,8 +60,8 @@ public final class TransactionsRenderer {
     if (report.replica().isPresent()) {
       title(report, page);
     }
-    if (report.replica().isPresent() && detail != Detail.QUIET) {
-      if (detail == Detail.VERBOSE) {
+    if (report.replica().isPresent() && detail != TextLength.QUIET) {
+      if (detail == TextLength.VERBOSE) {
         replica(report.replica().get(), page);
       }
       totals(report, page);
@@ -75,7 +75,7 @@ public final class TransactionsRenderer {
             "If this replica missed a marker, these outcomes are wrong. To check that, give txns the log dirs of all brokers.");
       }
       new TimeoutSection(page, FetchedReplica.isIn(view, report.replica().get().directory()))
-          .render(report.fates().aborts(), detail == Detail.VERBOSE ? mostEnded : 1);
+          .render(report.fates().aborts(), detail == TextLength.VERBOSE ? mostEnded : 1);
       new PlanSection(page).render(result.plan(), detail);
     }
     new NotExaminedSection(page, "what is listed may be wrong")
@@ -163,7 +163,7 @@ public final class TransactionsRenderer {
         INDENT,
         "Transactions in the log: %d committed, %d aborted, %d open."
             .formatted(totals.committed(), totals.aborted(), totals.open()));
-    if (detail == Detail.VERBOSE) {
+    if (detail == TextLength.VERBOSE) {
       page.paragraph(
           INDENT,
           "It also has %s without data and %s."
@@ -199,7 +199,7 @@ public final class TransactionsRenderer {
       page.paragraph(INDENT, "No transactions" + which + ".");
     }
     if (!all.isEmpty()) {
-      new TransactionTable(page, all.subList(skipped, all.size()), report.fates(), detail).render();
+      new TransactionLines(page, all.subList(skipped, all.size()), report.fates(), detail).render();
     }
     if (notListed > 0) {
       page.paragraph(

@@ -32,8 +32,8 @@ import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.option.BrokerOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.DetailOptions;
@@ -170,7 +170,7 @@ public final class TxnsCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail detail = details.given(spec.commandLine(), console);
+    TextLength detail = details.given(spec.commandLine(), console);
     OptionalInt nodeId = broker.given(spec.commandLine(), cluster);
     if (cluster.isGiven(spec.commandLine()) != directories.isEmpty()) {
       throw problem("name either a broker's log dir or --bootstrap-server HOST:PORT");
@@ -215,7 +215,7 @@ public final class TxnsCommand extends ConsoleCommand {
         && !ReplicaChoice.isAmbiguous(console.view(), paths, !selection.takesAll());
   }
 
-  private int ofCluster(PartitionSelection selection, OptionalInt nodeId, Detail detail) {
+  private int ofCluster(PartitionSelection selection, OptionalInt nodeId, TextLength detail) {
     if (transactionalId != null) {
       throw problem(
           "--transactional-id needs directories; run logdiff collect and give its directories");
@@ -230,7 +230,7 @@ public final class TxnsCommand extends ConsoleCommand {
             nodeId,
             open && !aborted && !isOfOne,
             isOfOne)) {
-      LostMarkers lost = LostMarkers.of(fetch, stateFile, selection);
+      LostMarkerNotes lost = LostMarkerNotes.of(fetch, stateFile, selection);
       if (cluster.wantsEstimate()) {
         return fetch.printEstimate(console, isOfOne);
       }
@@ -263,7 +263,7 @@ public final class TxnsCommand extends ConsoleCommand {
         console.brokerNames());
   }
 
-  private int survey(List<List<Path>> brokers, PartitionSelection selection, Detail detail) {
+  private int survey(List<List<Path>> brokers, PartitionSelection selection, TextLength detail) {
     SurveyRequest request = surveyRequest(brokers, selection, OptionalInt.empty());
     String objection = output.objection(brokers);
     if (objection != null) {
@@ -279,7 +279,7 @@ public final class TxnsCommand extends ConsoleCommand {
   /**
    * @param brokers none if a running cluster has no open transaction
    */
-  private int tell(SurveyReport found, List<List<Path>> brokers, Detail detail) {
+  private int tell(SurveyReport found, List<List<Path>> brokers, TextLength detail) {
     found.failures().forEach(console::complain);
     if (found.failures().isEmpty() && found.isIncomplete()) {
       console.complain("not everything could be examined; what is listed may be incomplete");
@@ -327,7 +327,7 @@ public final class TxnsCommand extends ConsoleCommand {
       TransactionsRequest request,
       OtherBrokers others,
       UnaryOperator<TransactionsReport> completion,
-      Detail detail) {
+      TextLength detail) {
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
       return refuse(objection);
@@ -348,7 +348,7 @@ public final class TxnsCommand extends ConsoleCommand {
   }
 
   private ExitStatus acrossPartitions(
-      PartitionSelection selection, TransactionFilter filter, Detail detail) {
+      PartitionSelection selection, TransactionFilter filter, TextLength detail) {
     if (!selection.takesAll()) {
       throw problem("--partition and --topic cannot be combined with --transactional-id");
     }
@@ -400,7 +400,7 @@ public final class TxnsCommand extends ConsoleCommand {
   }
 
   private ExitStatus write(
-      TransactionsReport found, TransactionsRequest request, ToolJson tool, Detail detail) {
+      TransactionsReport found, TransactionsRequest request, ToolJson tool, TextLength detail) {
     Result<TransactionsReport> result =
         resultOf(
             found,
@@ -423,8 +423,8 @@ public final class TxnsCommand extends ConsoleCommand {
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  private int listed(Detail detail, int onScreen) {
-    return detail == Detail.VERBOSE
+  private int listed(TextLength detail, int onScreen) {
+    return detail == TextLength.VERBOSE
             || spec.commandLine().getParseResult().hasMatchedOption("--limit")
         ? limit
         : onScreen;

@@ -13,16 +13,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
 import org.logdiff.analysis.diagnosis.transaction.health.WholeFates;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransaction.Part;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -30,7 +30,7 @@ import org.logdiff.cli.output.text.Times;
 
 /** Transactions across partitions, for people. */
 public record WholeTransactionsRenderer(
-    Paint paint, Printable printable, Detail detail, int mostAtomic) {
+    Paint paint, Printable printable, TextLength detail, int mostAtomic) {
 
   /**
    * Those that are not atomic, are open or timed out are always listed; of the others the last
@@ -53,7 +53,7 @@ public record WholeTransactionsRenderer(
                   : lost.lost().isEmpty() ? sameOutcomes(report) : "")
               + ".");
     }
-    if (detail != Detail.QUIET) {
+    if (detail != TextLength.QUIET) {
       lost.render(page, mostAtomic);
       long skipped =
           Math.max(
@@ -138,7 +138,7 @@ public record WholeTransactionsRenderer(
     page.blank();
     new TimeoutSection(page, false)
         .recovery(
-            List.of(Command.DIRS, "-p " + Shell.word(part.partition())),
+            List.of(Command.DIRS, "-p " + PosixShell.word(part.partition())),
             part.data(),
             last.producerId(),
             timedOut.size() > 1

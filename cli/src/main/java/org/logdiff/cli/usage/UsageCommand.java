@@ -12,8 +12,8 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
@@ -116,7 +116,7 @@ public final class UsageCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    Detail shown = detail.given(spec.commandLine(), console);
+    TextLength shown = detail.given(spec.commandLine(), console);
     UsageRequest request =
         new UsageRequest(
             brokers(directories),

@@ -10,10 +10,10 @@ import org.logdiff.analysis.command.usage.UsageReport;
 import org.logdiff.analysis.command.usage.UsageReport.Reason;
 import org.logdiff.analysis.command.usage.UsageReport.Topic;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.NotExaminedLines;
@@ -52,7 +52,7 @@ public final class UsageRenderer {
   private final Printable printable;
   private final UsageReport report;
   private final UsageWords words;
-  private final Detail detail;
+  private final TextLength detail;
   private Page page;
   private Layout layout;
 
@@ -62,7 +62,7 @@ public final class UsageRenderer {
       Printable printable,
       UsageReport report,
       KeyDisclosure keys,
-      Detail detail) {
+      TextLength detail) {
     this.out = out;
     this.paint = paint;
     this.printable = printable;
@@ -77,7 +77,7 @@ public final class UsageRenderer {
     }
     for (Layout each : LAYOUTS) {
       layout = each;
-      if (detail != Detail.SUMMARY || fits()) {
+      if (detail != TextLength.SUMMARY || fits()) {
         break;
       }
     }
@@ -92,7 +92,7 @@ public final class UsageRenderer {
   private void write(Appendable to) throws IOException {
     page = new Page(to, paint, printable);
     page.heading(0, Style.STRONG, words.headline());
-    if (detail != Detail.QUIET) {
+    if (detail != TextLength.QUIET) {
       page.paragraph(2, words.time());
       page.blank();
       logDirs();
@@ -111,7 +111,7 @@ public final class UsageRenderer {
     for (String line :
         isVerbose()
             ? gaps.others()
-            : detail == Detail.QUIET || gaps.others().isEmpty()
+            : detail == TextLength.QUIET || gaps.others().isEmpty()
                 ? List.<String>of()
                 : List.of(gaps.othersInShort())) {
       page.heading(2, Style.FAINT, line);
@@ -119,7 +119,7 @@ public final class UsageRenderer {
   }
 
   private boolean isVerbose() {
-    return detail == Detail.VERBOSE;
+    return detail == TextLength.VERBOSE;
   }
 
   private void logDirs() throws IOException {
@@ -252,7 +252,7 @@ public final class UsageRenderer {
       page.paragraph(2, words.whyNoStep().get());
     }
     List<Plan.Step> steps = report.plan().steps();
-    boolean isCut = detail == Detail.SUMMARY && steps.size() > layout.steps() + 1;
+    boolean isCut = detail == TextLength.SUMMARY && steps.size() > layout.steps() + 1;
     new PlanSection(page).renderFirst(isCut ? layout.steps() : steps.size(), report.plan(), detail);
     if (isCut) {
       page.heading(

@@ -130,7 +130,7 @@ final class Differences {
   static List<Problem> of(
       JsonNode report, JsonNode today, Relocation relocation, boolean isOfThisBuild) {
     Differences differences = new Differences(relocation, isOfThisBuild);
-    differences.compare("", Place.root(report), today);
+    differences.compare("", DocumentNode.root(report), today);
     if (!isOfThisBuild) {
       differences.compareDestructiveSteps(report, today);
     }
@@ -145,7 +145,7 @@ final class Differences {
                 field -> (path + "/").startsWith(field + "/") || field.startsWith(path + "/"));
   }
 
-  private void compare(String path, Place then, JsonNode now) {
+  private void compare(String path, DocumentNode then, JsonNode now) {
     JsonNode value = then.node();
     // The plan of an incident document is a list of actions, which builds need not agree on.
     if (!counts(path) || (!isOfThisBuild && path.equals("/plan") && value.isArray())) {
@@ -215,13 +215,13 @@ final class Differences {
         && range.path(1).asLong() <= wider.path(1).asLong();
   }
 
-  private static boolean isIndexEntry(Place exhibit) {
+  private static boolean isIndexEntry(DocumentNode exhibit) {
     return exhibit.text("file").endsWith(".txnindex");
   }
 
-  private void compareInOrder(String path, Place then, JsonNode now) {
-    List<Place> reported = claims(path, then);
-    List<Place> today = claims(path, new Place("", now));
+  private void compareInOrder(String path, DocumentNode then, JsonNode now) {
+    List<DocumentNode> reported = claims(path, then);
+    List<DocumentNode> today = claims(path, new DocumentNode("", now));
     // Not every build cites the .txnindex entries of a lost marker.
     if (!isOfThisBuild && reported.stream().noneMatch(Differences::isIndexEntry)) {
       today = today.stream().filter(each -> !isIndexEntry(each)).toList();
@@ -242,7 +242,7 @@ final class Differences {
     }
   }
 
-  private static List<Place> claims(String path, Place array) {
+  private static List<DocumentNode> claims(String path, DocumentNode array) {
     return array.elements().stream()
         .filter(element -> !dependsOnTheCopy(path, element.node()))
         // Files are listed by their paths, whose order depends on how the directories were given.
@@ -270,7 +270,7 @@ final class Differences {
     };
   }
 
-  private void compareByIdentifier(String path, Place then, JsonNode now) {
+  private void compareByIdentifier(String path, DocumentNode then, JsonNode now) {
     String identifier = IDENTIFIERS.get(path);
     Map<String, Deque<JsonNode>> today = new LinkedHashMap<>();
     for (JsonNode element : now) {
@@ -278,7 +278,7 @@ final class Differences {
           .computeIfAbsent(element.path(identifier).asText(), any -> new ArrayDeque<>())
           .add(element);
     }
-    for (Place element : then.elements()) {
+    for (DocumentNode element : then.elements()) {
       JsonNode same = today.getOrDefault(element.text(identifier), new ArrayDeque<>()).poll();
       if (same != null) {
         compare(path, element, same);
@@ -331,7 +331,7 @@ final class Differences {
 
   private static Map<String, String> destructiveSteps(JsonNode document) {
     Map<String, String> steps = new LinkedHashMap<>();
-    for (Place action : Place.root(document).each("plan")) {
+    for (DocumentNode action : DocumentNode.root(document).each("plan")) {
       if (action.text("effect").equals("destroys")) {
         action
             .each("partitions")
@@ -340,12 +340,12 @@ final class Differences {
                     steps.put(partition.pointer(), nameOf(action, partition.node().asText())));
       }
     }
-    for (Place step : Place.root(document).member("plan").each("steps")) {
-      for (Place action :
+    for (DocumentNode step : DocumentNode.root(document).member("plan").each("steps")) {
+      for (DocumentNode action :
           Stream.concat(step.each("actions").stream(), step.each("alternatives").stream())
               .filter(each -> each.text("effect").equals("destroys"))
               .toList()) {
-        for (Place target : action.each("targets")) {
+        for (DocumentNode target : action.each("targets")) {
           steps.put(target.pointer(), nameOf(action, target.text("partition")));
         }
       }
@@ -353,7 +353,7 @@ final class Differences {
     return steps;
   }
 
-  private static String nameOf(Place action, String partition) {
+  private static String nameOf(DocumentNode action, String partition) {
     // Earlier builds had one type for a needed write and for the offer to write. They also offered
     // both ways to rebuild the replica of a running broker.
     return action

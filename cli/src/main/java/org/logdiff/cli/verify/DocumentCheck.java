@@ -37,8 +37,8 @@ final class DocumentCheck {
   void check(JsonNode document) {
     boolean hasError = false;
     Map<String, String> owners = new HashMap<>();
-    for (Place partition : Place.root(document).each("partitions")) {
-      for (Place finding : partition.each("findings")) {
+    for (DocumentNode partition : DocumentNode.root(document).each("partitions")) {
+      for (DocumentNode finding : partition.each("findings")) {
         hasError |= finding.text("severity").equals("error");
         finding(finding);
       }
@@ -48,8 +48,8 @@ final class DocumentCheck {
           .forEach(each -> owners.put(each.text("directory"), each.text("name")));
       partition.each("readers").forEach(reader -> reader.each("exhibits").forEach(this::exhibit));
     }
-    Place.root(document).member("session").each("seen").forEach(each -> seen(each, owners));
-    for (Place loss : Place.root(document).each("losses")) {
+    DocumentNode.root(document).member("session").each("seen").forEach(each -> seen(each, owners));
+    for (DocumentNode loss : DocumentNode.root(document).each("losses")) {
       hasError |= loss.text("severity").equals("error");
       finding(loss);
       blame(loss, List.of(loss), "correct");
@@ -57,21 +57,21 @@ final class DocumentCheck {
     String verdict = document.path("verdict").asText();
     if (hasError && verdict.equals("consistent")) {
       problem(
-          Place.root(document),
+          DocumentNode.root(document),
           "the verdict is consistent, but there is a finding of severity error");
     }
   }
 
   /** No replica is both wrong and correct, and a correct one has lost nothing. */
-  private void blame(Place partition, List<Place> findings, String correct) {
+  private void blame(DocumentNode partition, List<DocumentNode> findings, String correct) {
     Set<String> faulty = new HashSet<>();
     partition.each("wrong").forEach(name -> faulty.add(name.node().asText()));
-    for (Place finding : findings) {
+    for (DocumentNode finding : findings) {
       if (finding.text("id").startsWith("lost-") && finding.text("severity").equals("error")) {
         faulty.add(finding.text("replica"));
       }
     }
-    for (Place name : partition.each(correct)) {
+    for (DocumentNode name : partition.each(correct)) {
       if (faulty.contains(name.node().asText())) {
         problem(name, "the report calls " + name.node().asText() + " correct, and also blames it");
       }
@@ -83,7 +83,7 @@ final class DocumentCheck {
    *
    * @param owners the names of the report's replicas, by their directories
    */
-  private void seen(Place exhibit, Map<String, String> owners) {
+  private void seen(DocumentNode exhibit, Map<String, String> owners) {
     exhibit(exhibit);
     String owner = owners.get(exhibit.text("file").replaceFirst("/[^/]*$", ""));
     if (owner != null && !owner.equals(exhibit.text("replica"))) {
@@ -95,7 +95,7 @@ final class DocumentCheck {
     }
   }
 
-  private void finding(Place finding) {
+  private void finding(DocumentNode finding) {
     Optional<FindingKind> kind =
         Arrays.stream(FindingKind.values())
             .filter(k -> k.id().equals(finding.text("id")))
@@ -106,13 +106,13 @@ final class DocumentCheck {
       problem(finding, "its severity is not that of " + kind.get().id());
     }
     offset(finding);
-    for (Place exhibit : finding.each("exhibits")) {
+    for (DocumentNode exhibit : finding.each("exhibits")) {
       exhibit(exhibit);
     }
   }
 
-  private void offset(Place finding) {
-    List<Place> candidates = finding.each("candidateOffsets");
+  private void offset(DocumentNode finding) {
+    List<DocumentNode> candidates = finding.each("candidateOffsets");
     JsonNode offset = finding.node().path("offset");
     if (offset.isIntegralNumber()
         && !candidates.isEmpty()
@@ -125,7 +125,7 @@ final class DocumentCheck {
     return range.path(0).longValue() <= offset && offset <= range.path(1).longValue();
   }
 
-  private void exhibit(Place exhibit) {
+  private void exhibit(DocumentNode exhibit) {
     if (!exhibit.node().hasNonNull("bytes")) {
       return;
     }
@@ -149,13 +149,13 @@ final class DocumentCheck {
     exhibitsWithBytes += problems.size() == before ? 1 : 0;
   }
 
-  private void header(Place exhibit, byte[] bytes) {
+  private void header(DocumentNode exhibit, byte[] bytes) {
     if (bytes.length < RecordBatchHeader.SIZE_BYTES) {
       problem(exhibit, "it has too few bytes for a batch");
       return;
     }
     RecordBatchHeader header = RecordBatchHeader.read(bytes, 0);
-    HeaderFields.differing(header, exhibit.node().path("header"))
+    HeaderClaims.differing(header, exhibit.node().path("header"))
         .forEach(field -> problem(exhibit, field + " in its bytes differs from the stated header"));
     if (header.sizeBytes() == bytes.length && BatchChecksum.of(bytes) != header.crc()) {
       problem(
@@ -165,7 +165,7 @@ final class DocumentCheck {
     }
   }
 
-  private void problem(Place place, String what) {
+  private void problem(DocumentNode place, String what) {
     problems.add(new Problem(place.pointer(), what));
   }
 }

@@ -69,35 +69,35 @@ final class FilesCheck {
 
   void check(JsonNode document) {
     Map<String, Integer> allNodeIds = new HashMap<>();
-    for (Place partition : Place.root(document).each("partitions")) {
+    for (DocumentNode partition : DocumentNode.root(document).each("partitions")) {
       Map<String, Integer> nodeIds = new HashMap<>();
-      for (Place replica : partition.each("replicas")) {
+      for (DocumentNode replica : partition.each("replicas")) {
         if (replica.node().hasNonNull("nodeId")) {
           nodeIds.put(replica.text("name"), replica.node().path("nodeId").intValue());
         }
       }
       allNodeIds.putAll(nodeIds);
-      for (Place replica : partition.each("replicas")) {
+      for (DocumentNode replica : partition.each("replicas")) {
         Optional<Integer> nodeId = Optional.ofNullable(nodeIds.get(replica.text("name")));
-        for (Place file : replica.each("files")) {
+        for (DocumentNode file : replica.each("files")) {
           if (!file.text("sha256").isEmpty()) {
             long length = file.node().path("size").longValue();
             files += check(file, file.text("path"), nodeId, 0, length, true) ? 1 : 0;
           }
         }
       }
-      for (Place finding : partition.withExhibits()) {
+      for (DocumentNode finding : partition.withExhibits()) {
         finding.each("exhibits").forEach(exhibit -> exhibit(exhibit, nodeIds));
       }
     }
-    Place.root(document).exhibitsOfLosses().forEach(exhibit -> exhibit(exhibit, allNodeIds));
-    Place.root(document)
+    DocumentNode.root(document).exhibitsOfLosses().forEach(exhibit -> exhibit(exhibit, allNodeIds));
+    DocumentNode.root(document)
         .member("session")
         .each("seen")
         .forEach(exhibit -> exhibit(exhibit, allNodeIds));
   }
 
-  private void exhibit(Place exhibit, Map<String, Integer> nodeIds) {
+  private void exhibit(DocumentNode exhibit, Map<String, Integer> nodeIds) {
     if (!exhibit.text("sha256").isEmpty()) {
       Optional<Integer> nodeId = Optional.ofNullable(nodeIds.get(exhibit.text("replica")));
       long position = exhibit.node().path("position").longValue();
@@ -108,7 +108,7 @@ final class FilesCheck {
 
   /** Whether one of the places where the file can be has what the document says. */
   private boolean check(
-      Place place,
+      DocumentNode place,
       String path,
       Optional<Integer> nodeId,
       long position,
@@ -152,7 +152,7 @@ final class FilesCheck {
   }
 
   /** Whether the batch has the header that an exhibit states, if the exhibit states one. */
-  private boolean hasHeader(Place exhibit, ReadOnlyFile file, long position) throws IOException {
+  private boolean hasHeader(DocumentNode exhibit, ReadOnlyFile file, long position) throws IOException {
     if (!exhibit.node().hasNonNull("header")) {
       return true;
     }
@@ -162,7 +162,7 @@ final class FilesCheck {
       return true; // the header of a legacy message is derived, and is not in the file as such
     }
     List<String> differing =
-        HeaderFields.differing(RecordBatchHeader.read(bytes, 0), exhibit.node().path("header"));
+        HeaderClaims.differing(RecordBatchHeader.read(bytes, 0), exhibit.node().path("header"));
     for (String field : differing) {
       problems.add(
           new Problem(

@@ -107,7 +107,7 @@ final class NewComparison implements Verifier.Comparer {
   /** Earlier releases have only counted the findings that {@code --known} left out. */
   private static Set<String> knownIn(JsonNode document, ComparisonReport today) {
     Set<String> known = new HashSet<>();
-    for (Place partition : Place.root(document).each("partitions")) {
+    for (DocumentNode partition : DocumentNode.root(document).each("partitions")) {
       Set<String> listed = new HashSet<>();
       partition.each("findings").forEach(finding -> listed.add(finding.text("fingerprint")));
       List<String> others =

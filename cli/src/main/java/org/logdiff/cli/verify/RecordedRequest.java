@@ -100,7 +100,7 @@ final class RecordedRequest {
         isSelectionLost
             ? new PartitionSelection(
                 Stream.concat(
-                        Place.root(document).each("partitions").stream()
+                        DocumentNode.root(document).each("partitions").stream()
                             .map(partition -> partition.text("partition")),
                         texts("/healthyPartitions").stream())
                     .map(reveal)
@@ -173,7 +173,7 @@ final class RecordedRequest {
   Set<Integer> nodeIds() {
     Set<Integer> nodeIds = new TreeSet<>();
     document.at("/request/nodeIds").forEach(nodeId -> nodeIds.add(nodeId.intValue()));
-    Place.root(document).each("partitions").stream()
+    DocumentNode.root(document).each("partitions").stream()
         .flatMap(partition -> partition.each("replicas").stream())
         .filter(replica -> replica.node().hasNonNull("nodeId"))
         .forEach(replica -> nodeIds.add(replica.node().path("nodeId").intValue()));

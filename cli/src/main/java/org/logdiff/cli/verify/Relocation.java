@@ -34,14 +34,14 @@ final class Relocation {
   private final Pattern moved;
 
   Relocation(JsonNode report, JsonNode today) {
-    Map<String, List<Place>> replicas = new HashMap<>();
-    for (Place partition : Place.root(today).each("partitions")) {
+    Map<String, List<DocumentNode>> replicas = new HashMap<>();
+    for (DocumentNode partition : DocumentNode.root(today).each("partitions")) {
       replicas.put(partition.text("partition"), partition.each("replicas"));
       partition.each("replicas").forEach(replica -> namesOfToday.add(replica.text("name")));
     }
-    for (Place partition : Place.root(report).each("partitions")) {
-      List<Place> then = partition.each("replicas");
-      List<Place> now = replicas.getOrDefault(partition.text("partition"), List.of());
+    for (DocumentNode partition : DocumentNode.root(report).each("partitions")) {
+      List<DocumentNode> then = partition.each("replicas");
+      List<DocumentNode> now = replicas.getOrDefault(partition.text("partition"), List.of());
       for (int i = 0; i < Math.min(then.size(), now.size()); i++) {
         if (then.get(i).text("nodeId").equals(now.get(i).text("nodeId"))) {
           learn(then.get(i), now.get(i));
@@ -57,7 +57,7 @@ final class Relocation {
                     .collect(Collectors.joining("|", "(?<![\\w./-])(?:", ")")));
   }
 
-  private void learn(Place then, Place now) {
+  private void learn(DocumentNode then, DocumentNode now) {
     String name = then.text("name");
     // A name that another replica has here would shift the blame, so it is never accepted.
     if (!namesOfToday.contains(name) && !names.containsValue(name)) {

@@ -230,22 +230,22 @@ final class Verifier {
     return new HashSet<>(report.findValues("lastModified"));
   }
 
-  private static Stream<Place> partitions(JsonNode report) {
-    return Place.root(report).each("partitions").stream();
+  private static Stream<DocumentNode> partitions(JsonNode report) {
+    return DocumentNode.root(report).each("partitions").stream();
   }
 
   private static List<String> fingerprints(JsonNode report) {
     return Stream.concat(
             partitions(report).flatMap(partition -> partition.each("findings").stream()),
-            Place.root(report).each("losses").stream())
+            DocumentNode.root(report).each("losses").stream())
         .map(finding -> finding.text("fingerprint"))
         .toList();
   }
 
   /** The exhibits of findings and readers, and the batches that were seen in the shell. */
   private int exhibits() {
-    return Place.root(document).member("session").each("seen").size()
-        + Place.root(document).exhibitsOfLosses().size()
+    return DocumentNode.root(document).member("session").each("seen").size()
+        + DocumentNode.root(document).exhibitsOfLosses().size()
         + partitions(document)
             .flatMap(partition -> partition.withExhibits().stream())
             .mapToInt(finding -> finding.each("exhibits").size())

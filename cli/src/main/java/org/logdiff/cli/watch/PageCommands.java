@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.cli.risk.ForecastSteps;
 import org.logdiff.cli.risk.ShownStep;
 import org.logdiff.format.TopicPartition;
@@ -60,7 +60,7 @@ record PageCommands(RunArguments arguments, WatchMemory memory, Optional<Pod> po
     // In the pod's shell, the limit must also hold for the commands that the report prints.
     Command command =
         Command.of(pod.isPresent() ? "export " + heap + ";" : heap, "logdiff")
-            .and(words.stream().map(Shell::word).toList());
+            .and(words.stream().map(PosixShell::word).toList());
     return pod.isPresent()
         ? step(
             why + " Open a shell in the pod, and run the second command there:",
@@ -80,7 +80,7 @@ record PageCommands(RunArguments arguments, WatchMemory memory, Optional<Pod> po
       return List.of(compare);
     }
     Pod own = pod.get();
-    Command print = own.exec("", "cat", Shell.path(script));
+    Command print = own.exec("", "cat", PosixShell.path(script));
     if (!own.hasRepairPod()) {
       return List.of(
           compare,
@@ -100,13 +100,13 @@ record PageCommands(RunArguments arguments, WatchMemory memory, Optional<Pod> po
                     own.execInRepairPod(
                             "-i",
                             "sh -c",
-                            Shell.quoted(
+                            PosixShell.quoted(
                                 "umask 077; cat >new && test -s new && mv new %1$s && bash %1$s"
                                     .formatted(SCRIPT)))
                         .parts())),
         step(
             "Carry out the plan. If the script has you run kubectl, do that in another terminal, after TOPIC_NAMESPACE="
-                + Shell.word(own.namespace())
+                + PosixShell.word(own.namespace())
                 + ". When the script succeeds, the pod stops, and its volume keeps the backup:",
             own.execInRepairPod("-it", "bash", SCRIPT, "--execute")
                 .and("&&")

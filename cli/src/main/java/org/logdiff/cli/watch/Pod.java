@@ -3,7 +3,7 @@ package org.logdiff.cli.watch;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 
 /**
  * Where {@code watch} runs in Kubernetes, as deploy/templates/watch.yaml tells it.
@@ -40,7 +40,7 @@ record Pod(String namespace, String name, String repairSet) {
 
   /** Waits until the repair pod is ready. */
   Command startRepairPod() {
-    return scale(1).and("&&", kubectl(), "rollout status", Shell.word("statefulset/" + repairSet));
+    return scale(1).and("&&", kubectl(), "rollout status", PosixShell.word("statefulset/" + repairSet));
   }
 
   Command stopRepairPod() {
@@ -49,15 +49,15 @@ record Pod(String namespace, String name, String repairSet) {
 
   private Command scale(int replicas) {
     return Command.of(
-        kubectl(), "scale", Shell.word("statefulset/" + repairSet), "--replicas=" + replicas);
+        kubectl(), "scale", PosixShell.word("statefulset/" + repairSet), "--replicas=" + replicas);
   }
 
   private Command exec(String pod, String container, String options) {
     return Command.of(
-        kubectl(), ("exec " + options).strip(), Shell.word(pod), "-c " + container, "--");
+        kubectl(), ("exec " + options).strip(), PosixShell.word(pod), "-c " + container, "--");
   }
 
   private String kubectl() {
-    return "kubectl -n " + Shell.word(namespace);
+    return "kubectl -n " + PosixShell.word(namespace);
   }
 }

@@ -9,7 +9,7 @@ import org.logdiff.live.Scope;
 import org.logdiff.live.state.ClusterState;
 import org.logdiff.live.state.ErrorHistory;
 import org.logdiff.live.state.FollowUps;
-import org.logdiff.live.state.ReplicaTable;
+import org.logdiff.live.state.ReplicaCounts;
 import org.logdiff.live.state.StateFile;
 import org.logdiff.live.state.StateSchedule;
 import org.logdiff.live.state.StateSummary;
@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 /** What the state file says of the watched partitions at one time. */
 record StateView(
     StateSummary summary,
-    ReplicaTable replicas,
+    ReplicaCounts replicas,
     List<ErrorHistory.Ended> endedErrors,
     FollowUps followUps) {
   /**
@@ -39,7 +39,7 @@ record StateView(
             StateSummary summary = StateSummary.of(state, scope, limits.maxAgeMs(), muted, nowMs);
             return new StateView(
                 summary,
-                ReplicaTable.of(state, summary),
+                ReplicaCounts.of(state, summary),
                 state.endedErrors(),
                 FollowUps.of(state, scope, muted, times));
           });

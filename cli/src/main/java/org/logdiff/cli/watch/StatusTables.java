@@ -18,8 +18,8 @@ import org.logdiff.cli.risk.OutageWords;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.ErrorHistory;
 import org.logdiff.live.state.OutageForecast;
-import org.logdiff.live.state.ReplicaTable.Cell;
-import org.logdiff.live.state.ReplicaTable.Row;
+import org.logdiff.live.state.ReplicaCounts.Cell;
+import org.logdiff.live.state.ReplicaCounts.Row;
 import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary.Remembered;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.console.Utf8Writer;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Record;
@@ -68,7 +68,7 @@ class RecordLinesTest {
             if (lines.write(item)) {
               byte[] general =
                   JsonLines.line(
-                      LogItemJson.RecordJson.of(item, shown, Decoded.NOTHING, null, null, AT_MS));
+                      LogItemJson.RecordJson.of(item, shown, DecodedField.NOTHING, null, null, AT_MS));
               assertEquals(new String(general, StandardCharsets.US_ASCII), written(text));
               written++;
             } else {
@@ -98,7 +98,7 @@ class RecordLinesTest {
         assertTrue(lines.write(item));
         byte[] general =
             JsonLines.line(
-                LogItemJson.RecordJson.of(item, shown, Decoded.NOTHING, null, null, AT_MS));
+                LogItemJson.RecordJson.of(item, shown, DecodedField.NOTHING, null, null, AT_MS));
         assertEquals(new String(general, StandardCharsets.US_ASCII), written(text));
       }
     }

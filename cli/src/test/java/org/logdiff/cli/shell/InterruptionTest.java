@@ -34,8 +34,8 @@ class InterruptionTest {
     Console console =
         new Console(out, err, false, false, true, Map.of())
             .within(results -> dropping(results), interruption);
-    Session session =
-        new Session(
+    ShellSession session =
+        new ShellSession(
             console,
             Holdings.of(
                 EvidenceView.shared(),

@@ -24,14 +24,14 @@ class ShellCompleterTest {
   private static final Path SAMPLE =
       Sessions.CAPTURED.resolve("lost-abort-marker-tv2-killed-cleaned");
 
-  private Session session;
+  private ShellSession session;
   private LineRunner runner;
 
   @BeforeEach
   void open() {
     List<Path> brokers = List.of(SAMPLE.resolve("kafka1"), SAMPLE.resolve("kafka2"));
     session =
-        new Session(
+        new ShellSession(
             new TestConsole().console,
             Holdings.of(
                 EvidenceView.shared(),

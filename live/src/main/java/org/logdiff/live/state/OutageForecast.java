@@ -20,8 +20,8 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
-import org.logdiff.live.OpenTransactions;
-import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.ReportedTransactions;
+import org.logdiff.live.ReportedTransactions.Transaction;
 import org.logdiff.live.Scope;
 import org.logdiff.live.state.PartitionState.Presence;
 import org.logdiff.live.state.StateSummary.Remembered;
@@ -165,7 +165,7 @@ public record OutageForecast(
 
   private static final class Builder {
     private final Observation observation;
-    private final OpenTransactions open;
+    private final ReportedTransactions open;
     private final ClusterState state;
     private final Cadence cadence;
     private final Set<String> known;
@@ -378,7 +378,7 @@ public record OutageForecast(
 
   private static List<NotExamined> notes(
       Observation observation,
-      OpenTransactions open,
+      ReportedTransactions open,
       List<Outage> outages,
       List<TopicPartition> hidden,
       SortedSet<String> withLostSettings) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
 import org.logdiff.analysis.evidence.fetched.ObservedHistory;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
-import org.logdiff.live.OpenTransactions;
+import org.logdiff.live.ReportedTransactions;
 
 /**
  * All that is remembered of one partition.
@@ -37,7 +37,7 @@ public record PartitionState(
    * @param releasedAtMs since when no replica has a transaction of the stored findings open, or
    *     {@link StoredVerdict#NEVER}
    */
-  public record Blockage(List<OpenTransactions.Transaction> stuck, long releasedAtMs) {
+  public record Blockage(List<ReportedTransactions.Transaction> stuck, long releasedAtMs) {
     static final Blockage NONE = new Blockage(List.of(), StoredVerdict.NEVER);
   }
 

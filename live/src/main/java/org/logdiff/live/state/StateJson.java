@@ -21,7 +21,7 @@ import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.OpenTransactions;
+import org.logdiff.live.ReportedTransactions;
 import org.logdiff.live.state.PartitionState.Blockage;
 import org.logdiff.live.state.PartitionState.CompactionDelay;
 import org.logdiff.live.state.PartitionState.FetchedSize;
@@ -173,7 +173,7 @@ final class StateJson {
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeStartArray();
-    for (OpenTransactions.Transaction each : state.blockage().stuck()) {
+    for (ReportedTransactions.Transaction each : state.blockage().stuck()) {
       out.writeStartArray();
       out.writeNumber(each.producerId());
       out.writeNumber(each.firstOffset());
@@ -535,7 +535,7 @@ final class StateJson {
         new Blockage(
             entries(
                 () ->
-                    new OpenTransactions.Transaction(
+                    new ReportedTransactions.Transaction(
                         name, number(), number(), number(), nodes(), nodes())),
             number());
     Map<StoredVerdict.StoredFindings, Map<String, List<String>>> aliases = new HashMap<>();

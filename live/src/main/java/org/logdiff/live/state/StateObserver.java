@@ -12,7 +12,7 @@ import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.ClusterObserver.LeftLog;
 import org.logdiff.live.Observation;
-import org.logdiff.live.OpenTransactions;
+import org.logdiff.live.ReportedTransactions;
 import org.logdiff.live.Scope;
 
 /**
@@ -25,7 +25,7 @@ public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig con
   public record Observed(Observation observation, SharedState shared) {}
 
   /** The same with the open transactions. */
-  public record Watched(Observation observation, OpenTransactions open, ClusterState state) {}
+  public record Watched(Observation observation, ReportedTransactions open, ClusterState state) {}
 
   /** Observes without changing the file. */
   public Observation preview(StateFile file) throws IOException {
@@ -55,7 +55,7 @@ public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig con
   public Watched watch(Optional<StateFile> file) throws IOException {
     try (ClusterObserver observer = ClusterObserver.of(brokers)) {
       Observation observation = observe(observer, file);
-      OpenTransactions open = observer.openTransactions(observation);
+      ReportedTransactions open = observer.openTransactions(observation);
       Consumer<ClusterState> change = state -> TransactionRecords.add(observation, open, state);
       if (file.isPresent()) {
         return new Watched(

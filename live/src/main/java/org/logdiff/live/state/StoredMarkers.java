@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -160,13 +160,13 @@ record StoredMarkers(List<StoredFindings> stored) {
                             "the last stable offset is stuck at " + offset,
                             null))
                 .toList())
-        .detail(Detail.of(Fact.OUTCOME_WAS_SOUGHT))
+        .detail(FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT))
         .build();
   }
 
   /** A marker that is written by hand ends all open data of its producer, from an offset on. */
-  private Detail withOutcome(Finding finding) {
-    Detail detail = finding.detail();
+  private FindingDetail withOutcome(Finding finding) {
+    FindingDetail detail = finding.detail();
     if (!detail.has(Fact.OUTCOME_WAS_SOUGHT) || finding.producerId() == null) {
       return detail;
     }

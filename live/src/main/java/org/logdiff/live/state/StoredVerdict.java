@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.Divergence;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -134,7 +134,7 @@ public record StoredVerdict(
                   || (!symptoms.stuck().isEmpty()
                       && group.findings().stream()
                           .anyMatch(
-                              each -> each.detail().has(Detail.Fact.OUTCOME_IS_ONLY_LIKELY))));
+                              each -> each.detail().has(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY))));
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */

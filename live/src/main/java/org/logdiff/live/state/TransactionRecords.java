@@ -12,8 +12,8 @@ import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
-import org.logdiff.live.OpenTransactions;
-import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.ReportedTransactions;
+import org.logdiff.live.ReportedTransactions.Transaction;
 import org.logdiff.live.state.PartitionState.Blockage;
 import org.logdiff.live.state.PartitionState.OpenSince;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
@@ -23,7 +23,7 @@ final class TransactionRecords {
   private TransactionRecords() {}
 
   /** Adds an observation and the open transactions to a state. */
-  static void add(Observation observation, OpenTransactions open, ClusterState state) {
+  static void add(Observation observation, ReportedTransactions open, ClusterState state) {
     state.add(observation);
     state.watchedAt(observation.atMs());
     Map<TopicPartition, List<Transaction>> byPartition =
@@ -59,7 +59,7 @@ final class TransactionRecords {
   }
 
   private static void addBlockages(
-      Observation observation, OpenTransactions open, ClusterState state) {
+      Observation observation, ReportedTransactions open, ClusterState state) {
     Set<TopicPartition> unanswered =
         open.unanswered().values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     Map<TopicPartition, List<Transaction>> stuck =

@@ -41,8 +41,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -172,7 +172,7 @@ final class FindingActions {
    * later marker in its place that may be of the right type. The replicas then agree on all keys.
    */
   static boolean isLackedByAll(Assessment assessment, Finding finding) {
-    Detail detail = finding.detail();
+    FindingDetail detail = finding.detail();
     return KindMeaning.of(finding).isLack()
         && (detail.has(Fact.OPEN_ON_ALL_REPLICAS)
             || (detail.has(Fact.REPLACED_BY_COMMIT) && !isAborted(finding))
@@ -329,7 +329,7 @@ final class FindingActions {
   }
 
   /** The lost marker must arrive before the producer's next one, so it waits for no repair. */
-  private static void hurry(ActionType type, PartitionActions.Draft draft, Detail detail) {
+  private static void hurry(ActionType type, PartitionActions.Draft draft, FindingDetail detail) {
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE)
         && (type == ABORT_TRANSACTION || type == COMMIT_TRANSACTION)) {
       draft.in(Phase.DECIDE);
@@ -483,7 +483,7 @@ final class FindingActions {
     };
   }
 
-  private List<ActionType> ofOpenTransaction(Detail detail) {
+  private List<ActionType> ofOpenTransaction(FindingDetail detail) {
     List<ActionType> types = new ArrayList<>();
 
     if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
@@ -507,7 +507,7 @@ final class FindingActions {
    * Rows "open but committed", "hanging on all" and "marker lost on all". An ABORT goes to all
    * replicas, and hides the records for good.
    */
-  private List<ActionType> toEnd(Detail detail) {
+  private List<ActionType> toEnd(FindingDetail detail) {
     // Where the replicas differ, one that is stuck earlier may have its marker after all.
     boolean doReplicasDiffer =
         assessment.isCompared()

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -77,7 +77,7 @@ final class PartitionPlanner {
   }
 
   private static boolean isTorn(Finding finding) {
-    return finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN);
+    return finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN);
   }
 
   List<Action> actions() {
@@ -110,7 +110,7 @@ final class PartitionPlanner {
    */
   private void ofOpenTransaction(PartitionFacts.OpenTransaction transaction) {
     AssessedReplica replica = assessment.replicas().get(0);
-    if (transaction.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)) {
+    if (transaction.detail().has(FindingDetail.Fact.MARKER_WAS_WRITTEN)) {
       repair(replica, List.of());
     }
     ofFindings.add(transaction, replica);
@@ -230,7 +230,7 @@ final class PartitionPlanner {
           .requiring(Precondition.SOURCE_HAS_DECIDED_KEYS, keys.isRebuiltOnlyForKeys(replica))
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
       if (assessment.restsOnStatement()
-          || lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.RETENTION_WAS_STATED))) {
+          || lacks.stream().anyMatch(each -> each.detail().has(FindingDetail.Fact.RETENTION_WAS_STATED))) {
         actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
       }
       if (!hasSource) {
@@ -252,12 +252,12 @@ final class PartitionPlanner {
   /** Whether no other replica can take over before this damaged one has led the partition. */
   private boolean mustBeSalvaged(AssessedReplica replica, List<Finding> lacks) {
     if (!hasSource) {
-      return lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.BLOCKS_FOLLOWER));
+      return lacks.stream().anyMatch(each -> each.detail().has(FindingDetail.Fact.BLOCKS_FOLLOWER));
     }
     return FindingActions.areSalvageable(lacks)
         && lacks.stream().anyMatch(each -> each.kind() == FindingKind.DAMAGED_BATCH)
         && (replica.is(ReplicaState.UNSAFE_TO_START) || assessment.isAboutToStart(replica))
-        && new Leaders(assessment).mustLeadFirst(replica);
+        && new RepairLeaders(assessment).mustLeadFirst(replica);
   }
 
   /** No replica can catch up, or take the leadership, before the salvaged log is in place. */
@@ -288,7 +288,7 @@ final class PartitionPlanner {
                     replica.lacksSomething()
                         || replica.is(ReplicaState.AT_RISK)
                         || (replica.is(ReplicaState.CORRECT)
-                            && !new Leaders(assessment).hasCandidateInIsr()))
+                            && !new RepairLeaders(assessment).hasCandidateInIsr()))
             .count();
     return placement.isr().size() + returning - 1 < assessment.minInSyncReplicas().orElse(1);
   }
@@ -337,7 +337,7 @@ final class PartitionPlanner {
    * keys, only a rebuild from that replica is a reason to move.
    */
   private void moveLeadership(List<Finding> findings) {
-    Leaders leaders = new Leaders(assessment);
+    RepairLeaders leaders = new RepairLeaders(assessment);
     Placement placement = assessment.placement();
     boolean hidesLiveKeys =
         leaders.next().stream()

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 
 /**
@@ -162,7 +162,7 @@ public final class PlanReview {
                     Target.of(
                         target.assessment(),
                         target.findings().stream()
-                            .filter(each -> !each.detail().has(Detail.Fact.TRANSACTION_IS_GONE))
+                            .filter(each -> !each.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE))
                             .toList()))
             .filter(target -> !target.findings().isEmpty())
             .toList();
@@ -196,14 +196,14 @@ public final class PlanReview {
           .forEach(open::add);
       index = Math.min(index, start);
     }
-    if (open.addAll(openTransactions(Detail::mayTimeOut).toList())) {
+    if (open.addAll(openTransactions(FindingDetail::mayTimeOut).toList())) {
       steps.add(afterWarnings(), Note.SAVE_OPEN_RECORDS, Phase.KEEP_STOPPED, open);
     } else {
       steps.addPrecaution(index, Note.SAVE_OPEN_RECORDS, null, open);
     }
   }
 
-  private Stream<Target> openTransactions(Predicate<Detail> which) {
+  private Stream<Target> openTransactions(Predicate<FindingDetail> which) {
     return partitions.stream()
         .map(
             partition ->
@@ -213,7 +213,7 @@ public final class PlanReview {
                     partition.findings().stream()
                         .filter(
                             each ->
-                                (each.detail().has(Detail.Fact.OUTCOME_WAS_SOUGHT)
+                                (each.detail().has(FindingDetail.Fact.OUTCOME_WAS_SOUGHT)
                                         || each.detail().mayTimeOut())
                                     && which.test(each.detail()))
                         .toList(),

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.NeededFact.Source;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -114,19 +114,19 @@ final class ProofCheck {
   }
 
   private static boolean isAbandoned(Target target) {
-    List<Detail> open = target.details().toList();
+    List<FindingDetail> open = target.details().toList();
     return !open.isEmpty()
         && open.stream()
             .allMatch(
                 each ->
-                    each.has(Detail.Fact.ABANDONED)
-                        && !each.has(Detail.Fact.COMMITTED)
-                        && !each.has(Detail.Fact.MAY_BE_COMMITTED));
+                    each.has(FindingDetail.Fact.ABANDONED)
+                        && !each.has(FindingDetail.Fact.COMMITTED)
+                        && !each.has(FindingDetail.Fact.MAY_BE_COMMITTED));
   }
 
   /** The finding that shows the COMMIT may be one that {@code --known} hides. */
   private static boolean wasCommitted(Target target) {
-    return target.details().anyMatch(each -> each.has(Detail.Fact.COMMITTED))
+    return target.details().anyMatch(each -> each.has(FindingDetail.Fact.COMMITTED))
         || target.assessment().allFindings().stream()
             .filter(FindingActions::isCommitted)
             .anyMatch(

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KeyRepair;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -205,14 +205,14 @@ public enum Provision {
           partition(Assessment::isFetched)
               .or(
                   target ->
-                      target.details().anyMatch(each -> each.has(Detail.Fact.FROM_RUNNING_BROKER)));
+                      target.details().anyMatch(each -> each.has(FindingDetail.Fact.FROM_RUNNING_BROKER)));
       case OFFER_PURGE ->
           partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
       case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
       case BEGINNING_IS_UNCONFIRMED -> Target::hasUnconfirmedBeginning;
       case BEGINNING_HAD_EXPIRED -> partition(each -> new ShortReplicas(each).replicas().isEmpty());
       case ASK_ABOUT_RAISED_RETENTION ->
-          finding(each -> each.detail().has(Detail.Fact.RETENTION_MAY_BE_RAISED));
+          finding(each -> each.detail().has(FindingDetail.Fact.RETENTION_MAY_BE_RAISED));
       case EXPORT_ON_BROKERS -> partition(Assessment::isOfSlimCopy);
       case PAUSE_FOR_DAMAGE -> finding(each -> each.kind() == FindingKind.DAMAGED_BATCH);
 
@@ -223,43 +223,43 @@ public enum Provision {
                   .details()
                   .anyMatch(each -> each.timeout() != null && !each.timeout().hasPassed());
       case ADD_METADATA_LOG ->
-          target -> target.details().anyMatch(each -> each.has(Detail.Fact.METADATA_MAY_DECIDE));
+          target -> target.details().anyMatch(each -> each.has(FindingDetail.Fact.METADATA_MAY_DECIDE));
       case ADD_OTHER_PARTITIONS ->
           target ->
-              target.details().anyMatch(each -> each.has(Detail.Fact.OTHER_PARTITIONS_MAY_DECIDE));
+              target.details().anyMatch(each -> each.has(FindingDetail.Fact.OTHER_PARTITIONS_MAY_DECIDE));
       case ADD_CONTROLLERS ->
           target ->
               target
                   .details()
                   .anyMatch(
                       each ->
-                          each.has(Detail.Fact.METADATA_MAY_DECIDE)
-                              && each.has(Detail.Fact.FROM_RUNNING_BROKER));
+                          each.has(FindingDetail.Fact.METADATA_MAY_DECIDE)
+                              && each.has(FindingDetail.Fact.FROM_RUNNING_BROKER));
       case KEEP_PRODUCER_RUNNING ->
           target ->
               target
                   .details()
                   .anyMatch(
                       each ->
-                          each.has(Detail.Fact.JOINS_LATER_TRANSACTION)
-                              || each.has(Detail.Fact.MAY_BEGIN_EARLIER));
+                          each.has(FindingDetail.Fact.JOINS_LATER_TRANSACTION)
+                              || each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER));
       case SAVE_BEFORE_NEXT_MARKER ->
           target ->
               target
                   .details()
                   .anyMatch(
-                      each -> each.has(Detail.Fact.MAY_BEGIN_EARLIER) && each.timeout() == null);
+                      each -> each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER) && each.timeout() == null);
       case MAY_BE_ONE_TRANSACTION ->
           target ->
               target
                   .details()
                   .anyMatch(
                       each ->
-                          each.has(Detail.Fact.MAY_BEGIN_EARLIER)
-                              && !each.has(Detail.Fact.LOST_IN_LEADER_CHANGE));
+                          each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER)
+                              && !each.has(FindingDetail.Fact.LOST_IN_LEADER_CHANGE));
       case START_COORDINATORS ->
           target ->
-              target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_MAY_BE_DOWN));
+              target.details().anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_MAY_BE_DOWN));
       case RESTORE_JOB_MEANWHILE ->
           target ->
               target
@@ -267,9 +267,9 @@ public enum Provision {
                   .filter(each -> each.timeout() == null || !each.timeout().hasPassed())
                   .anyMatch(
                       each ->
-                          each.has(Detail.Fact.IS_NOT_AWAITED)
+                          each.has(FindingDetail.Fact.IS_NOT_AWAITED)
                               || (each.endsWhenCoordinatorIsBack()
-                                  && !each.has(Detail.Fact.MAY_BEGIN_EARLIER)));
+                                  && !each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER)));
       case SAVE_BEFORE_COORDINATOR ->
           target ->
               target
@@ -278,10 +278,10 @@ public enum Provision {
 
       case COORDINATOR_WRITES_COMMIT ->
           target ->
-              target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
+              target.details().anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_WRITES_MARKER));
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case SEGMENT_MAY_BE_REPLACED ->
-          finding(each -> each.detail().has(Detail.Fact.COPY_MAY_BE_TORN));
+          finding(each -> each.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN));
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
       case START_TRUNCATES ->
           target ->
@@ -290,9 +290,9 @@ public enum Provision {
                   .filter(
                       each ->
                           action.type() == START_BROKER
-                              || !each.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS))
+                              || !each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS))
                   .anyMatch(FindingActions::isTruncatedByStart);
-      case START_KEEPS_TAIL -> finding(each -> each.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS));
+      case START_KEEPS_TAIL -> finding(each -> each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS));
       case COMPARE_WHOLE_TOPIC -> partition(each -> each.mayBeCompacted() || each.isPausedByPlan());
       case START_MAKES_LOSS_FINAL ->
           finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);
@@ -310,7 +310,7 @@ public enum Provision {
         yield partition(each -> StartOrder.losesRecordsIfUnclean(each, order));
       }
 
-      case TAIL_AWAITS_ELECTION -> finding(each -> each.detail().has(Detail.Fact.AWAITS_ELECTION));
+      case TAIL_AWAITS_ELECTION -> finding(each -> each.detail().has(FindingDetail.Fact.AWAITS_ELECTION));
       case ORDER_DECIDES_ON_TAIL ->
           partition(
               each -> StartOrder.mayElect(each, replica -> StartOrder.hasTail(each, replica)));
@@ -441,28 +441,28 @@ public enum Provision {
                                       && !FindingActions.isReplacedOnAll(own, each)));
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
       case ABORT_WITHOUT_SECOND_PLAN ->
-          target -> target.details().allMatch(each -> each.has(Detail.Fact.HAS_NO_COORDINATOR));
+          target -> target.details().allMatch(each -> each.has(FindingDetail.Fact.HAS_NO_COORDINATOR));
       case PRODUCE_AGAIN -> partition(each -> !each.isInternal());
       case NEVER_PRODUCE -> partition(Assessment::isInternal);
       case RESET_GROUP_OFFSETS -> partition(each -> each.topic().equals("__consumer_offsets"));
       case SALVAGE_FOR_FOLLOWERS ->
-          finding(each -> each.detail().has(Detail.Fact.BLOCKS_FOLLOWER))
+          finding(each -> each.detail().has(FindingDetail.Fact.BLOCKS_FOLLOWER))
               .or(target -> !target.sources().isEmpty());
       case COMPARE_ALTERED_RECORDS ->
           partition(
               each ->
                   each.allFindings().stream()
                       .filter(KindMeaning::asksWhoIsCorrect)
-                      .allMatch(one -> one.detail().has(Detail.Fact.RECORD_IS_ALTERED)));
+                      .allMatch(one -> one.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED)));
       case REBUILD_DIVERGED_REPLICA ->
-          finding(each -> each.detail().has(Detail.Fact.SURVIVES_TRUNCATION));
+          finding(each -> each.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION));
       case RELEASE_BY_OUTCOME ->
           finding(each -> each.kind() != FindingKind.LOST_ABORT_MARKER)
               .or(target -> !target.openTransactions().isEmpty());
       case STOP_CONSUMERS_BEFORE_START ->
           partition(each -> !each.facts().command().aboutToStart().isEmpty());
       case REPLACE_TRANSACTIONAL_ID ->
-          target -> target.details().anyMatch(each -> each.has(Detail.Fact.EPOCH_IS_EXHAUSTED));
+          target -> target.details().anyMatch(each -> each.has(FindingDetail.Fact.EPOCH_IS_EXHAUSTED));
       case FIND_WRONG_TOPIC_ID -> finding(each -> Directories.of(each).size() != 1);
       case WRITE_TOPIC_ID_BY_HAND -> finding(each -> Directories.topicIdToWrite(each).isEmpty());
       case CONSIDER_OTHER_REPLICAS -> partition(each -> !each.hasOneReplica());

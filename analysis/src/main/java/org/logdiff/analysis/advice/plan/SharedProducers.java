@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 
 /**
  * The stop of a producer aborts its transaction in all partitions. So no plan stops a producer for
@@ -43,8 +43,8 @@ final class SharedProducers {
                 .details()
                 .anyMatch(
                     each ->
-                        each.has(Detail.Fact.MAY_BEGIN_EARLIER)
-                            || each.has(Detail.Fact.JOINS_LATER_TRANSACTION)));
+                        each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER)
+                            || each.has(FindingDetail.Fact.JOINS_LATER_TRANSACTION)));
   }
 
   private static Set<Long> producersOf(List<Action> actions, Predicate<Action> which) {

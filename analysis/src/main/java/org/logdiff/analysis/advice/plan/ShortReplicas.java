@@ -6,7 +6,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
@@ -32,7 +32,7 @@ public record ShortReplicas(Assessment partition) {
         .filter(
             each ->
                 KindTable.lacksBeginning(each)
-                    || each.detail().has(Detail.Fact.EXPIRED_BY_EARLIER_SETTING))
+                    || each.detail().has(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING))
         .flatMap(each -> each.candidateOffsets().stream().limit(1))
         .reduce(
             (a, b) -> new OffsetRange(Math.min(a.first(), b.first()), Math.max(a.last(), b.last())))
@@ -88,7 +88,7 @@ public record ShortReplicas(Assessment partition) {
             .filter(KindMeaning::asksWhoIsCorrect)
             .allMatch(KindTable::lacksBeginning)
         && findings().stream()
-            .noneMatch(each -> each.detail().has(Detail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
+            .noneMatch(each -> each.detail().has(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
         && (!refusesDeleteRecords()
             || (partition.placement().isKnown()
                 && replicas().stream().allMatch(each -> each.broker().nodeId() != null)));
@@ -96,6 +96,6 @@ public record ShortReplicas(Assessment partition) {
 
   boolean refusesDeleteRecords() {
     return findings().stream()
-        .anyMatch(each -> each.detail().has(Detail.Fact.REFUSES_DELETE_RECORDS));
+        .anyMatch(each -> each.detail().has(FindingDetail.Fact.REFUSES_DELETE_RECORDS));
   }
 }

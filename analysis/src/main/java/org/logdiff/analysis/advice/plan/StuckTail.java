@@ -3,7 +3,7 @@ package org.logdiff.analysis.advice.plan;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -20,7 +20,7 @@ record StuckTail(Assessment partition, AssessedReplica replica) {
     return own().stream().anyMatch(StuckTail::isTail)
         && own().stream()
             .anyMatch(
-                each -> each.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS) || isDamage(each));
+                each -> each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS) || isDamage(each));
   }
 
   /** Whether leader epochs are all that the replica needs to truncate its tail. */

@@ -13,8 +13,8 @@ import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -127,7 +127,7 @@ public record Target(
   }
 
   /** Those of its findings and of its open transactions. */
-  public Stream<Detail> details() {
+  public Stream<FindingDetail> details() {
     return Stream.concat(
         findings.stream().map(Finding::detail), open().map(PartitionFacts.OpenTransaction::detail));
   }
@@ -213,7 +213,7 @@ public record Target(
                 .allMatch(
                     each ->
                         each.replica() != null
-                            && each.detail().has(Detail.Fact.SURVIVES_TRUNCATION))
+                            && each.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION))
             && named.size() < assessment.replicas().size()
             && leaders().assigned().size() == assessment.replicas().size()
             && named.stream().allMatch(each -> each.nodeId() != null)
@@ -222,8 +222,8 @@ public record Target(
   }
 
   /** Who is to lead, and the lists for reassignments. */
-  public Leaders leaders() {
-    return new Leaders(assessment);
+  public RepairLeaders leaders() {
+    return new RepairLeaders(assessment);
   }
 
   /** Of its findings, each once. */

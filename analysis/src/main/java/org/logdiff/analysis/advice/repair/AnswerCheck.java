@@ -74,14 +74,14 @@ public final class AnswerCheck {
   }
 
   /** Most topics keep a tombstone for a day only, so deleted controls cannot be required. */
-  Standing standing() {
+  AnswerStanding standing() {
     if (hasFailed() || isInDoubt) {
-      return Standing.DOUBTED;
+      return AnswerStanding.DOUBTED;
     }
     // A small table has no control to spare, so most of its live ones are enough.
     return live.right >= LEAST_CONTROLS
             || (live.right + deletedSince >= LEAST_CONTROLS && live.right > deletedSince)
-        ? Standing.CHECKED
-        : Standing.UNCHECKED;
+        ? AnswerStanding.CHECKED
+        : AnswerStanding.UNCHECKED;
   }
 }

@@ -33,7 +33,7 @@ public final class AnswerStore {
     WRITTEN,
     /** Some answer has kept the key, even if a later one has replaced it. */
     ONCE_KEPT,
-    /** See {@link Standing#UNCHECKED}. An answer with neither mark is doubted. */
+    /** See {@link AnswerStanding#UNCHECKED}. An answer with neither mark is doubted. */
     TABLE_IS_UNCHECKED,
     LIST_IS_UNCHECKED,
     /** Released stores may have this bit set. */

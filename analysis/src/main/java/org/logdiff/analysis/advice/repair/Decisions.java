@@ -218,7 +218,7 @@ public final class Decisions {
    *
    * @param namesValue whether the row chooses a value by its offset
    */
-  void takeRow(SavedKey key, Decision decision, boolean namesValue, Standing standing) {
+  void takeRow(SavedKey key, Decision decision, boolean namesValue, AnswerStanding standing) {
     boolean isChosen = store.chosen(key).equals(Optional.of(decision));
     boolean onlyExists =
         !namesValue
@@ -227,8 +227,8 @@ public final class Decisions {
             && !wasRemovedByStatement(key)
             && !ofComparison(key).decision().equals(Optional.of(decision));
     choose(key, onlyExists ? Optional.empty() : Optional.of(decision), isChosen && isPutBack(key));
-    store.set(key, Mark.TABLE_IS_CHECKED, standing == Standing.CHECKED);
-    store.set(key, Mark.TABLE_IS_UNCHECKED, standing == Standing.UNCHECKED);
+    store.set(key, Mark.TABLE_IS_CHECKED, standing == AnswerStanding.CHECKED);
+    store.set(key, Mark.TABLE_IS_UNCHECKED, standing == AnswerStanding.UNCHECKED);
   }
 
   /** Takes a row that keeps a key and names none of its values. A value that is decided stays. */
@@ -274,7 +274,7 @@ public final class Decisions {
    *
    * @param isListed empty if the list leaves that open
    */
-  void takeListed(SavedKey key, Optional<Boolean> isListed, Standing standing) {
+  void takeListed(SavedKey key, Optional<Boolean> isListed, AnswerStanding standing) {
     if (isPutBack(key) && isListed.equals(store.chosen(key).map(Decision::deletes))) {
       store.choose(key, Optional.empty());
       store.set(key, Mark.PUT_BACK, false);
@@ -286,20 +286,20 @@ public final class Decisions {
     store.set(key, Mark.LISTED, isListed.orElse(false));
     store.set(key, Mark.UNLISTED, !isListed.orElse(true));
     store.set(key, Mark.OPEN_IN_LIST, isListed.isEmpty());
-    store.set(key, Mark.LIST_IS_CHECKED, standing == Standing.CHECKED);
-    store.set(key, Mark.LIST_IS_UNCHECKED, standing == Standing.UNCHECKED);
+    store.set(key, Mark.LIST_IS_CHECKED, standing == AnswerStanding.CHECKED);
+    store.set(key, Mark.LIST_IS_UNCHECKED, standing == AnswerStanding.UNCHECKED);
   }
 
   /** Of the answers that decide a key. They agree, so the better one counts. */
-  Standing standingOf(SavedKey key) {
+  AnswerStanding standingOf(SavedKey key) {
     boolean hasList = store.has(key, Mark.LISTED) || store.has(key, Mark.UNLISTED);
     if (store.has(key, Mark.TABLE_IS_CHECKED)
         || (hasList && store.has(key, Mark.LIST_IS_CHECKED))) {
-      return Standing.CHECKED;
+      return AnswerStanding.CHECKED;
     }
     return store.has(key, Mark.TABLE_IS_UNCHECKED)
             || (hasList && store.has(key, Mark.LIST_IS_UNCHECKED))
-        ? Standing.UNCHECKED
-        : Standing.DOUBTED;
+        ? AnswerStanding.UNCHECKED
+        : AnswerStanding.DOUBTED;
   }
 }

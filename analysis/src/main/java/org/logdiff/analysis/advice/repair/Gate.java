@@ -129,20 +129,20 @@ public final class Gate {
    *
    * @param canFetch false if the script leaves the backup to the operator
    */
-  public Clearance clear(Rebuild rebuild, boolean canFetch) {
+  public RebuildClearance clear(Rebuild rebuild, boolean canFetch) {
     ScopedPartition partition = decisions.scope().get(rebuild.partition());
     if (rebuild.isSourceDamaged()) {
-      return Clearance.SOURCE_IS_DAMAGED;
+      return RebuildClearance.SOURCE_IS_DAMAGED;
     } else if (partition != null && !routes.isDecided(partition)) {
-      return Clearance.CONTRADICTED;
+      return RebuildClearance.CONTRADICTED;
     } else if (!rebuild.backup().isEmpty()) {
-      return Clearance.IN_BACKUP;
+      return RebuildClearance.IN_BACKUP;
     } else if (rebuild.keepsDirectory()) {
-      return Clearance.DIRECTORY_IS_KEPT;
+      return RebuildClearance.DIRECTORY_IS_KEPT;
     } else if (rebuild.areKeysSaved()) {
-      return Clearance.KEYS_ARE_SAVED;
+      return RebuildClearance.KEYS_ARE_SAVED;
     }
-    return canFetch ? Clearance.NOT_SAVED : Clearance.COPIED_BY_HAND;
+    return canFetch ? RebuildClearance.NOT_SAVED : RebuildClearance.COPIED_BY_HAND;
   }
 
   private void remember(KeyChange change, Decision decision) {
@@ -250,13 +250,13 @@ public final class Gate {
     } else if (!ruling.isOfOwners() || decisions.isProven(key)) {
       return null;
     }
-    Standing standing = decisions.standingOf(key);
-    if (standing == Standing.DOUBTED) {
+    AnswerStanding standing = decisions.standingOf(key);
+    if (standing == AnswerStanding.DOUBTED) {
       return Concern.DOUBTED;
     } else if (proposal.isEmpty()) {
       return Concern.NO_PROPOSAL;
     }
-    return standing == Standing.UNCHECKED ? Concern.UNCHECKED : null;
+    return standing == AnswerStanding.UNCHECKED ? Concern.UNCHECKED : null;
   }
 
   private boolean isProvenByFiles(SavedKey key) {

@@ -100,14 +100,14 @@ public final class TableCheck {
 
   /** Call this only when the whole table is noted and checked. */
   public void take(Row row) {
-    Standing standing = standingOf(row);
+    AnswerStanding standing = standingOf(row);
     decisions.takeRow(row.key(), row.decision(), row.namesValue(), standing);
     rows++;
     if (isWrittenSince.test(row.key())) {
       return;
     }
-    uncheckedRows += standing == Standing.CHECKED ? 0 : 1;
-    uncheckedAccepts += row.accepts() && standing != Standing.CHECKED ? 1 : 0;
+    uncheckedRows += standing == AnswerStanding.CHECKED ? 0 : 1;
+    uncheckedAccepts += row.accepts() && standing != AnswerStanding.CHECKED ? 1 : 0;
     unmatchedRows += mayBeFailedLookup(row) ? 1 : 0;
     keptRows += row.decision().deletes() ? 0 : 1;
   }
@@ -130,8 +130,8 @@ public final class TableCheck {
     }
   }
 
-  private Standing standingOf(Row row) {
-    Standing ofControls = of(row.group()).standing();
+  private AnswerStanding standingOf(Row row) {
+    AnswerStanding ofControls = of(row.group()).standing();
     boolean neverHadControls =
         (hasOldForm || row.keyCell() == KeyCell.ABSENT)
             && right.isEmpty()
@@ -140,12 +140,12 @@ public final class TableCheck {
     boolean evadesControls =
         row.accepts()
             ? !neverHadControls
-            : (ofControls == Standing.UNCHECKED && groupsWithSkippedControl.get(row.group()));
+            : (ofControls == AnswerStanding.UNCHECKED && groupsWithSkippedControl.get(row.group()));
     return evadesControls
             || hasHiddenRows
             || row.keyCell() == KeyCell.CHANGED
             || mayBeFailedLookup(row)
-        ? Standing.DOUBTED
+        ? AnswerStanding.DOUBTED
         : ofControls;
   }
 

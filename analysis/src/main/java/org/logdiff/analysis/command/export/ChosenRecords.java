@@ -23,7 +23,7 @@ final class ChosenRecords {
 
   private final LogWalk walk;
   private final LongUnaryOperator wanted;
-  private final Predicate<Batch> takes;
+  private final Predicate<IntactBatch> takes;
   private RecordBatchHeader batch;
   private long nextOffset;
 
@@ -39,7 +39,7 @@ final class ChosenRecords {
    * @param wanted gives the lowest wanted offset from an offset on, or {@link #NONE}
    * @param takes is asked of each batch with a wanted offset, also of markers
    */
-  ChosenRecords(GivenReplica given, LongUnaryOperator wanted, Predicate<Batch> takes) {
+  ChosenRecords(GivenReplica given, LongUnaryOperator wanted, Predicate<IntactBatch> takes) {
     this.given = given;
     this.wanted = wanted;
     this.takes = takes;
@@ -130,7 +130,7 @@ final class ChosenRecords {
       if (wanted.applyAsLong(piece.firstOffset()) > piece.lastOffset()) {
         continue;
       }
-      if (piece instanceof Batch next && takes.test(next) && !next.header.isControl()) {
+      if (piece instanceof IntactBatch next && takes.test(next) && !next.header.isControl()) {
         batch = next.header;
         record.open(next.array, next.at);
         return true;

@@ -70,7 +70,7 @@ final class DamagedBytes {
    *
    * @param segmentBaseOffset a stored offset between this and the hole may be a repeated batch's
    */
-  Optional<Batch> marker(Hole hole, long segmentBaseOffset) {
+  Optional<IntactBatch> marker(Hole hole, long segmentBaseOffset) {
     if (!hasMarkerSize()) {
       return Optional.empty();
     }
@@ -93,7 +93,7 @@ final class DamagedBytes {
                         bytes.length - RecordBatchHeader.LOG_OVERHEAD_BYTES)
                     .put(RecordBatchHeader.MAGIC_POSITION, RecordBatchHeader.MAGIC)
                     .array())
-        .map(bytes -> Batch.of(bytes, true))
+        .map(bytes -> IntactBatch.of(bytes, true))
         .filter(batch -> batch.marker(new RecordCursor()).isPresent());
   }
 

@@ -50,7 +50,7 @@ public final class Export implements Closeable {
   private final boolean isPolicyKnown;
 
   private List<Path> alternatives = List.of();
-  private Outcomes outcomes;
+  private LogOutcomes outcomes;
   private long stableOffset = Long.MAX_VALUE;
   private LatestRecords latestCommitted;
 
@@ -180,9 +180,9 @@ public final class Export implements Closeable {
     return new ExportPass(given, firstOffset, request.lastOffset(), selection);
   }
 
-  private Outcomes outcomes() throws IOException {
+  private LogOutcomes outcomes() throws IOException {
     if (outcomes == null) {
-      outcomes = Outcomes.of(given);
+      outcomes = LogOutcomes.of(given);
       stableOffset = request.skipsOpen() ? Long.MAX_VALUE : outcomes.firstOpenOffset();
     }
     return outcomes;
@@ -215,10 +215,10 @@ public final class Export implements Closeable {
       OtherReplica other = others.get(i);
       RecordCursor theirs = seekers.get(i).recordAt(record.offset());
       if (theirs != null && record.hasSameContent(theirs)) {
-        Batch batch = (Batch) seekers.get(i).reaching(record.offset());
+        IntactBatch batch = (IntactBatch) seekers.get(i).reaching(record.offset());
         boolean isServed =
             record.offset() >= other.given().replica().logStartOffset()
-                && !(isCommitted && other.outcomes().of(batch.header) == Outcome.ABORTED);
+                && !(isCommitted && other.outcomes().of(batch.header) == LogOutcome.ABORTED);
         if (isServed) {
           return false;
         }
@@ -240,7 +240,7 @@ public final class Export implements Closeable {
   /** Whether the other's cleaner was right to remove a record: it changes nothing there. */
   private boolean isObsolete(RecordCursor record, OtherReplica other) throws IOException {
     if (latestCommitted == null) {
-      Outcomes own = outcomes == null ? Outcomes.of(given) : outcomes;
+      LogOutcomes own = outcomes == null ? LogOutcomes.of(given) : outcomes;
       latestCommitted =
           LatestRecords.of(new LogWalk(given, false), own, given.replica().logStartOffset());
     }
@@ -269,15 +269,15 @@ public final class Export implements Closeable {
       if (request.producerId().orElse(header.producerId()) != header.producerId()) {
         return false;
       }
-      Outcome outcome =
-          isCommitted && header.isTransactional() ? outcomes().of(header) : Outcome.COMMITTED;
-      if (outcome == Outcome.ABORTED) {
+      LogOutcome outcome =
+          isCommitted && header.isTransactional() ? outcomes().of(header) : LogOutcome.COMMITTED;
+      if (outcome == LogOutcome.ABORTED) {
         aborted += header.recordsCount();
-      } else if (outcome == Outcome.COMMITTED && header.baseOffset() >= stableOffset) {
+      } else if (outcome == LogOutcome.COMMITTED && header.baseOffset() >= stableOffset) {
         heldBack += header.recordsCount();
         return false;
       }
-      return outcome == Outcome.COMMITTED;
+      return outcome == LogOutcome.COMMITTED;
     }
 
     @Override
@@ -409,7 +409,7 @@ public final class Export implements Closeable {
   }
 
   private boolean concerns(UnendedTransaction transaction) {
-    boolean holdsBack = transaction.outcome() == Outcome.OPEN && !request.skipsOpen();
+    boolean holdsBack = transaction.outcome() == LogOutcome.OPEN && !request.skipsOpen();
     return transaction.firstOffset() <= request.lastOffset()
         && (holdsBack || transaction.lastOffset() >= firstOffset);
   }

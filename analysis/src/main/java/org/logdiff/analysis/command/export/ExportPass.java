@@ -159,7 +159,7 @@ final class ExportPass {
           }
           if (piece instanceof Hole found) {
             hole = Math.max(found.firstOffset(), found.lastOffset()) >= firstOffset ? found : null;
-          } else if (piece instanceof Batch batch && isTaken(batch)) {
+          } else if (piece instanceof IntactBatch batch && isTaken(batch)) {
             if (batch.header.sizeBytes() <= PART_BYTES) {
               int size = batch.header.sizeBytes();
               System.arraycopy(batch.array, batch.at, array, length, size);
@@ -176,7 +176,7 @@ final class ExportPass {
       }
     }
 
-    private boolean isTaken(Batch batch) throws IOException {
+    private boolean isTaken(IntactBatch batch) throws IOException {
       if (batch.isRepaired) {
         repairedMarkers.add(batch.firstOffset());
         return false;

@@ -54,7 +54,7 @@ public record ExportReport(
   public boolean hasLoss() {
     return holes.stream().anyMatch(Hole::isLoss)
         || !refused.isEmpty()
-        || unended.stream().anyMatch(transaction -> transaction.outcome() == Outcome.UNKNOWN);
+        || unended.stream().anyMatch(transaction -> transaction.outcome() == LogOutcome.UNKNOWN);
   }
 
   /** Whether every record that was asked for is written. */

@@ -44,7 +44,7 @@ import org.logdiff.format.layout.SegmentFiles;
 /** An opened replica that somebody wants records from, with the account of its offsets. */
 public final class GivenReplica implements Closeable {
   private final FoundReplica found;
-  private final GivenCluster cluster;
+  private final ClusterEvidence cluster;
   private final Progress progress;
   private final Optional<KafkaUuid> topicId;
   private final IndexedAborts aborts;
@@ -57,7 +57,7 @@ public final class GivenReplica implements Closeable {
       ReadSegments segments,
       FoundReplica found,
       Optional<PartitionDirectory> files,
-      GivenCluster cluster,
+      ClusterEvidence cluster,
       Progress progress,
       List<NotExamined> notes)
       throws IOException {
@@ -101,12 +101,12 @@ public final class GivenReplica implements Closeable {
           .flatMap(
               found -> {
                 String topic = found.source().partition().topic();
-                GivenCluster cluster =
-                    new GivenCluster(
+                ClusterEvidence cluster =
+                    new ClusterEvidence(
                         view,
                         Stream.concat(
                                 found.logDirs().stream(),
-                                GivenCluster.logDirsOfSameCluster(found, beside))
+                                ClusterEvidence.logDirsOfSameCluster(found, beside))
                             .toList(),
                         topic::equals,
                         config);
@@ -120,7 +120,7 @@ public final class GivenReplica implements Closeable {
 
   static Optional<GivenReplica> open(
       FoundReplica found,
-      GivenCluster cluster,
+      ClusterEvidence cluster,
       ReadSegments.Deleted deleted,
       Progress progress,
       List<NotExamined> notes,

@@ -26,7 +26,7 @@ public final class LatestRecords implements AutoCloseable {
   }
 
   /** Of the committed records of a log. */
-  public static LatestRecords of(Piece.Source log, Outcomes outcomes, long logStartOffset)
+  public static LatestRecords of(Piece.Source log, LogOutcomes outcomes, long logStartOffset)
       throws IOException {
     LatestRecords latest = new LatestRecords();
     eachCommitted(log, outcomes, logStartOffset, latest::put);
@@ -34,13 +34,13 @@ public final class LatestRecords implements AutoCloseable {
   }
 
   public static void eachCommitted(
-      Piece.Source log, Outcomes outcomes, long logStartOffset, Visitor visitor)
+      Piece.Source log, LogOutcomes outcomes, long logStartOffset, Visitor visitor)
       throws IOException {
     RecordCursor records = new RecordCursor();
     for (Piece piece = log.next(); piece != null; piece = log.next()) {
-      if (piece instanceof Batch batch
+      if (piece instanceof IntactBatch batch
           && !batch.header.isControl()
-          && outcomes.of(batch.header) == Outcome.COMMITTED
+          && outcomes.of(batch.header) == LogOutcome.COMMITTED
           && records.open(batch.array, batch.at)) {
         while (records.next()) {
           if (records.hasKey() && records.offset() >= logStartOffset) {

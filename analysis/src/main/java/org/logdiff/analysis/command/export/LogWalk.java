@@ -332,7 +332,7 @@ public final class LogWalk implements Piece.Source {
   }
 
   private Piece batch() {
-    Batch batch = new Batch(spans.header(), spans.array(), spans.at(), null, false);
+    IntactBatch batch = new IntactBatch(spans.header(), spans.array(), spans.at(), null, false);
     long done = bytesBefore + spans.position();
     if (done - toldBytes > PROGRESS_BYTES) {
       toldBytes = done;
@@ -374,7 +374,7 @@ public final class LogWalk implements Piece.Source {
     trouble.mayHoldMarker |= claimed != end;
     Piece next = close(end, isEndKnown);
     dueOffset = Math.max(end, next.lastOffset() + 1);
-    if (next instanceof Batch && next.lastOffset() + 1 < end) {
+    if (next instanceof IntactBatch && next.lastOffset() + 1 < end) {
       dueOffset = next.lastOffset() + 1; // the rest is told next time
     }
     return next;
@@ -400,7 +400,7 @@ public final class LogWalk implements Piece.Source {
       misplaced = found.segment;
     }
     boolean isOneBatch = found.spans == 1 && (hole.offsetCount() <= 1 || given.mayBeCompacted());
-    Optional<Batch> marker =
+    Optional<IntactBatch> marker =
         isOneBatch ? found.first.marker(hole, found.segment.baseOffset()) : Optional.empty();
     return marker.isPresent() ? marker.get() : hole;
   }

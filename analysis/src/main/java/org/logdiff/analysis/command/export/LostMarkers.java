@@ -37,12 +37,12 @@ import org.logdiff.analysis.report.OffsetRange;
 public final class LostMarkers {
   private final GivenReplica given;
   private final List<OtherReplica> others;
-  private final Map<Long, Outcome> stated;
+  private final Map<Long, LogOutcome> stated;
   private final Set<Long> usedStatements = new HashSet<>();
   private final Map<Long, TransactionCoordinatorLog> coordinators = new HashMap<>();
   private final NavigableMap<Long, RestoredMarker> restored = new TreeMap<>();
 
-  private record Proof(Outcome outcome, String words) {}
+  private record Proof(LogOutcome outcome, String words) {}
 
   LostMarkers(GivenReplica given) {
     this(given, List.of(), Map.of());
@@ -51,7 +51,7 @@ public final class LostMarkers {
   /**
    * @param stated outcomes by the first offset of a transaction
    */
-  public LostMarkers(GivenReplica given, List<OtherReplica> others, Map<Long, Outcome> stated) {
+  public LostMarkers(GivenReplica given, List<OtherReplica> others, Map<Long, LogOutcome> stated) {
     this.given = given;
     this.others = others;
     this.stated = stated;
@@ -77,12 +77,12 @@ public final class LostMarkers {
   /**
    * @param next the outcome that the run gets if no marker is written behind it
    */
-  Outcome outcomeOf(TransactionRun run, Outcomes.Producer producer, Outcome next)
+  LogOutcome outcomeOf(TransactionRun run, LogOutcomes.Producer producer, LogOutcome next)
       throws IOException {
     Optional<OffsetRange> abort = abortOf(run, Long.MAX_VALUE);
     if (abort.isPresent()) {
       long at = abort.get().last();
-      if (at >= run.nextOffset || (run.holes.isEmpty() && next == Outcome.ABORTED)) {
+      if (at >= run.nextOffset || (run.holes.isEmpty() && next == LogOutcome.ABORTED)) {
         return next;
       }
       boolean isInHole =
@@ -90,7 +90,7 @@ public final class LostMarkers {
       return restore(
           run,
           producer,
-          new Proof(Outcome.ABORTED, "the transaction index lists it as aborted"),
+          new Proof(LogOutcome.ABORTED, "the transaction index lists it as aborted"),
           isInHole ? OptionalLong.of(at) : freeOffset(run));
     }
     if (goesOn(run, producer)) {
@@ -98,20 +98,20 @@ public final class LostMarkers {
     }
     boolean hasEnded = hasEnded(run);
     Optional<Proof> proof = byOthers(run).or(() -> byCoordinator(run));
-    if (proof.isEmpty() && (hasEnded || next == Outcome.COMMITTED) && isIndexed(run)) {
+    if (proof.isEmpty() && (hasEnded || next == LogOutcome.COMMITTED) && isIndexed(run)) {
       proof =
           Optional.of(
-              new Proof(Outcome.COMMITTED, "the transaction index does not list it as aborted"));
+              new Proof(LogOutcome.COMMITTED, "the transaction index does not list it as aborted"));
     }
     proof = proof.or(() -> byOperator(run));
     if (proof.isEmpty() && !run.hasRecords) {
       return hasEnded || !run.hasNext() ? restore(run, producer, empty(), freeOffset(run)) : next;
     }
     if (proof.isEmpty()) {
-      return Outcome.UNKNOWN;
+      return LogOutcome.UNKNOWN;
     }
-    Outcome outcome = proof.get().outcome();
-    return outcome == Outcome.OPEN || (outcome == next && !hasEnded && run.hasNext())
+    LogOutcome outcome = proof.get().outcome();
+    return outcome == LogOutcome.OPEN || (outcome == next && !hasEnded && run.hasNext())
         ? next
         : restore(run, producer, proof.get(), freeOffset(run));
   }
@@ -121,21 +121,21 @@ public final class LostMarkers {
    *
    * @return OPEN if {@link #outcomeOf} is going to end it in a hole
    */
-  Outcome atEnd(TransactionRun run, Outcomes.Producer producer, long logEndOffset)
+  LogOutcome atEnd(TransactionRun run, LogOutcomes.Producer producer, long logEndOffset)
       throws IOException {
     if (mayFollow(run) && abortOf(run, Long.MAX_VALUE).isPresent()) {
-      return Outcome.OPEN;
+      return LogOutcome.OPEN;
     }
     run.holes.clear();
     run.gap = null;
     Optional<Proof> proof =
         byOthers(run)
             .or(() -> byCoordinator(run))
-            .or(() -> byOperator(run).filter(said -> said.outcome() != Outcome.OPEN))
+            .or(() -> byOperator(run).filter(said -> said.outcome() != LogOutcome.OPEN))
             .or(() -> run.hasRecords ? Optional.empty() : Optional.of(empty()));
     long offset = Math.max(logEndOffset, restored.isEmpty() ? 0 : restored.lastKey() + 1);
     return proof.isEmpty()
-        ? Outcome.UNKNOWN
+        ? LogOutcome.UNKNOWN
         : restore(run, producer, proof.get(), OptionalLong.of(offset));
   }
 
@@ -154,7 +154,7 @@ public final class LostMarkers {
   }
 
   private static Proof empty() {
-    return new Proof(Outcome.ABORTED, "none of its records is left");
+    return new Proof(LogOutcome.ABORTED, "none of its records is left");
   }
 
   /** The entry that covers the run's last batch, if its ABORT lies below an offset. */
@@ -165,7 +165,7 @@ public final class LostMarkers {
         .filter(entry -> entry.first() <= run.lastOffset && entry.last() < belowOffset);
   }
 
-  private boolean goesOn(TransactionRun run, Outcomes.Producer producer) {
+  private boolean goesOn(TransactionRun run, LogOutcomes.Producer producer) {
     if (run.hasEnded) {
       return false;
     }
@@ -181,7 +181,7 @@ public final class LostMarkers {
       // would take two lost offsets: the coordinator's ABORT, and data of the next epoch.
       return bump == 1
           && (producer.bumpsEpoch
-              || (run.nextMarker == Outcome.COMMITTED && run.absentOffsets == 1));
+              || (run.nextMarker == LogOutcome.COMMITTED && run.absentOffsets == 1));
     }
     return bump == 0
         && (producer.bumpsEpoch || run.nextSequence - 1L - run.lastSequence >= run.absentOffsets)
@@ -206,7 +206,7 @@ public final class LostMarkers {
 
   private Optional<Proof> byOthers(TransactionRun run) throws IOException {
     for (OtherReplica other : others) {
-      Optional<Outcome> outcome = other.outcomeAt(run.lastOffset, run.producerId);
+      Optional<LogOutcome> outcome = other.outcomeAt(run.lastOffset, run.producerId);
       if (outcome.isPresent()) {
         return Optional.of(new Proof(outcome.get(), other.name() + " has its outcome"));
       }
@@ -220,7 +220,7 @@ public final class LostMarkers {
         .map(
             outcome ->
                 new Proof(
-                    outcome.isCommit() ? Outcome.COMMITTED : Outcome.ABORTED, outcome.statement()));
+                    outcome.isCommit() ? LogOutcome.COMMITTED : LogOutcome.ABORTED, outcome.statement()));
   }
 
   private Optional<CoordinatorOutcome> coordinatorOutcome(TransactionRun run) {
@@ -275,10 +275,10 @@ public final class LostMarkers {
     return OptionalLong.empty();
   }
 
-  private Outcome restore(
-      TransactionRun run, Outcomes.Producer producer, Proof proof, OptionalLong offset) {
+  private LogOutcome restore(
+      TransactionRun run, LogOutcomes.Producer producer, Proof proof, OptionalLong offset) {
     if (offset.isEmpty()) {
-      return Outcome.UNKNOWN;
+      return LogOutcome.UNKNOWN;
     }
     boolean isBumped =
         producer.bumpsEpoch
@@ -294,7 +294,7 @@ public final class LostMarkers {
             (short) (run.epoch + (isBumped ? 1 : 0)),
             producer.coordinatorEpoch,
             run.lastTimestampMs,
-            proof.outcome() == Outcome.COMMITTED,
+            proof.outcome() == LogOutcome.COMMITTED,
             proof.words()));
     return proof.outcome();
   }

@@ -18,7 +18,7 @@ import org.logdiff.format.layout.LogDirectory;
 /** A replica that the one being rescued is held against. */
 public final class OtherReplica implements Closeable {
   private final GivenReplica given;
-  private final Outcomes outcomes;
+  private final LogOutcomes outcomes;
   private final long sharedEndOffset;
   private final OffsetRanges holes = OffsetRanges.firstOf(Integer.MAX_VALUE);
   private LatestRecords latest;
@@ -26,7 +26,7 @@ public final class OtherReplica implements Closeable {
   private OtherReplica(GivenReplica own, GivenReplica given) throws IOException {
     this.given = given;
     LogWalk walk = new LogWalk(given, false);
-    outcomes = Outcomes.of(given, walk.notingLosses(holes), new LostMarkers(given), false);
+    outcomes = LogOutcomes.of(given, walk.notingLosses(holes), new LostMarkers(given), false);
     sharedEndOffset = SharedHistory.endOffset(own, given);
   }
 
@@ -104,7 +104,7 @@ public final class OtherReplica implements Closeable {
     return given.name();
   }
 
-  public Outcomes outcomes() {
+  public LogOutcomes outcomes() {
     return outcomes;
   }
 
@@ -135,13 +135,13 @@ public final class OtherReplica implements Closeable {
   }
 
   /** How it has ended the transaction of a batch, if it has that batch and the marker. */
-  Optional<Outcome> outcomeAt(long offset, long producerId) throws IOException {
+  Optional<LogOutcome> outcomeAt(long offset, long producerId) throws IOException {
     return covers(offset)
-            && new Seeker(given).reaching(offset) instanceof Batch batch
+            && new Seeker(given).reaching(offset) instanceof IntactBatch batch
             && batch.firstOffset() <= offset
             && batch.header.producerId() == producerId
         ? Optional.of(outcomes.of(batch.header))
-            .filter(outcome -> outcome == Outcome.COMMITTED || outcome == Outcome.ABORTED)
+            .filter(outcome -> outcome == LogOutcome.COMMITTED || outcome == LogOutcome.ABORTED)
         : Optional.empty();
   }
 

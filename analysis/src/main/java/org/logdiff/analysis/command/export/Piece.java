@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
 /** What comes next in a log, by offsets. */
-public sealed interface Piece permits Batch, Hole {
+public sealed interface Piece permits IntactBatch, Hole {
 
   long firstOffset();
 

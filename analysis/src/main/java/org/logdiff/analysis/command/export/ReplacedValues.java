@@ -32,7 +32,7 @@ final class ReplacedValues implements AutoCloseable {
   private final Map<Long, NavigableMap<Long, Found>> byProducer = new HashMap<>();
   private final Set<KafkaUuid> topicIds = new HashSet<>();
   private final Map<GivenReplica, LatestRecords> committed = new LinkedHashMap<>();
-  private final Map<GivenReplica, Outcomes> outcomes = new HashMap<>();
+  private final Map<GivenReplica, LogOutcomes> outcomes = new HashMap<>();
   private final Map<GivenReplica, Map<Long, Long>> undecidedUpTo = new HashMap<>();
   private final List<SavedTransaction> undecided = new ArrayList<>();
   private long lastOffset = -1;
@@ -95,10 +95,10 @@ final class ReplacedValues implements AutoCloseable {
     if (offset < at.given.segments().stored().logStartOffset()) {
       return;
     }
-    Outcome outcome = outcomeOf(at);
-    if (outcome == Outcome.COMMITTED) {
+    LogOutcome outcome = outcomeOf(at);
+    if (outcome == LogOutcome.COMMITTED) {
       committed.get(at.given).put(at.record);
-    } else if (outcome != Outcome.ABORTED && offset < keys.offsetOf(at.record) && !isSaved(at)) {
+    } else if (outcome != LogOutcome.ABORTED && offset < keys.offsetOf(at.record) && !isSaved(at)) {
       noteUndecided(at);
     }
   }
@@ -145,12 +145,12 @@ final class ReplacedValues implements AutoCloseable {
         });
   }
 
-  private Outcome outcomeOf(ChosenRecords at) throws IOException {
+  private LogOutcome outcomeOf(ChosenRecords at) throws IOException {
     if (!at.batch().isTransactional()) {
-      return Outcome.COMMITTED;
+      return LogOutcome.COMMITTED;
     }
     if (!outcomes.containsKey(at.given)) {
-      outcomes.put(at.given, Outcomes.of(at.given));
+      outcomes.put(at.given, LogOutcomes.of(at.given));
     }
     return outcomes.get(at.given).of(at.batch());
   }

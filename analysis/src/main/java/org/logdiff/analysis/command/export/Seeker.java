@@ -9,7 +9,7 @@ public final class Seeker {
   private final RecordCursor records = new RecordCursor();
   private Piece current;
   private boolean isAtEnd;
-  private Batch opened;
+  private IntactBatch opened;
   private boolean isOnRecord;
 
   public Seeker(GivenReplica given) {
@@ -27,7 +27,7 @@ public final class Seeker {
 
   /** A cursor on the record at an offset; null if there is none that can be read. */
   RecordCursor recordAt(long offset) throws IOException {
-    if (!(reaching(offset) instanceof Batch batch) || batch.firstOffset() > offset) {
+    if (!(reaching(offset) instanceof IntactBatch batch) || batch.firstOffset() > offset) {
       return null;
     }
     if (batch != opened) {

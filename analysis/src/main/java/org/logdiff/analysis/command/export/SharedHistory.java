@@ -28,14 +28,14 @@ final class SharedHistory {
     Seeker seeker = new Seeker(other);
     RecordCursor records = new RecordCursor();
     for (Piece piece = walk.next(); piece != null; piece = walk.next()) {
-      if (!(piece instanceof Batch batch)) {
+      if (!(piece instanceof IntactBatch batch)) {
         continue;
       }
       Piece there = seeker.reaching(batch.firstOffset());
       if (there == null) {
         break;
       }
-      if (there instanceof Batch same && isSame(batch.header, same.header)) {
+      if (there instanceof IntactBatch same && isSame(batch.header, same.header)) {
         byRecords = batch.lastOffset() + 1;
         continue;
       }

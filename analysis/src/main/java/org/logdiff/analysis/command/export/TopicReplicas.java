@@ -51,7 +51,7 @@ final class TopicReplicas {
   private final Map<String, List<FoundReplica>> byTopic = new TreeMap<>();
   private final SortedMap<TopicPartition, List<FoundReplica>> byPartition = new TreeMap<>();
   private final List<TopicExport.AbsentPartition> absent = new ArrayList<>();
-  private final GivenCluster cluster;
+  private final ClusterEvidence cluster;
   private final BrokerNames names;
 
   TopicReplicas(
@@ -81,7 +81,7 @@ final class TopicReplicas {
     if (!brokers.isEmpty()) {
       addBrokers(new RequestResolver(view, brokers, names));
     }
-    cluster = new GivenCluster(view, List.copyOf(logDirs), selection::takesAnyOf, config);
+    cluster = new ClusterEvidence(view, List.copyOf(logDirs), selection::takesAnyOf, config);
     for (Map.Entry<String, List<FoundReplica>> topic : byTopic.entrySet()) {
       choose(topic.getKey(), topic.getValue());
     }
@@ -350,7 +350,7 @@ final class TopicReplicas {
     return notes;
   }
 
-  GivenCluster cluster() {
+  ClusterEvidence cluster() {
     return cluster;
   }
 }

@@ -43,7 +43,7 @@ final class TransactionRun {
   int nextSequence;
 
   /** What the next batch says if it is a marker; else null. */
-  Outcome nextMarker;
+  LogOutcome nextMarker;
 
   TransactionRun(RecordBatchHeader first) {
     producerId = first.producerId();
@@ -63,7 +63,7 @@ final class TransactionRun {
     hasEnded = false;
   }
 
-  void isFollowedBy(RecordBatchHeader batch, Outcome marker) {
+  void isFollowedBy(RecordBatchHeader batch, LogOutcome marker) {
     nextOffset = batch.baseOffset();
     nextEpoch = batch.producerEpoch();
     nextSequence = batch.baseSequence();

@@ -72,7 +72,7 @@ public final class TransactionSave {
             .flatMap(each -> each.logDirs().stream())
             .distinct()
             .toList();
-    GivenCluster cluster = new GivenCluster(view, logDirs, topics::contains, config);
+    ClusterEvidence cluster = new ClusterEvidence(view, logDirs, topics::contains, config);
     SavedTransaction.byPartition(all)
         .forEach(
             (partition, transactions) -> {
@@ -132,7 +132,7 @@ public final class TransactionSave {
   private void save(
       TopicPartition partition,
       List<SavedTransaction> transactions,
-      GivenCluster cluster,
+      ClusterEvidence cluster,
       Fetched fetched)
       throws IOException {
     List<FoundReplica> copies = new ArrayList<>(found.getOrDefault(partition, List.of()));
@@ -179,7 +179,7 @@ public final class TransactionSave {
     }
   }
 
-  private Optional<GivenReplica> open(FoundReplica copy, GivenCluster cluster) {
+  private Optional<GivenReplica> open(FoundReplica copy, ClusterEvidence cluster) {
     List<String> failures = new ArrayList<>();
     Optional<GivenReplica> given =
         GivenReplica.open(

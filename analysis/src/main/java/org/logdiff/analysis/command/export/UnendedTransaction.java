@@ -7,4 +7,4 @@ package org.logdiff.analysis.command.export;
  * @param why in words
  */
 public record UnendedTransaction(
-    long producerId, long firstOffset, long lastOffset, Outcome outcome, String why) {}
+    long producerId, long firstOffset, long lastOffset, LogOutcome outcome, String why) {}

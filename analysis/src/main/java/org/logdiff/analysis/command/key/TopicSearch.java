@@ -18,7 +18,7 @@ import org.logdiff.analysis.diagnosis.cleaner.CleanerConfig;
 import org.logdiff.analysis.diagnosis.cleaner.LogStateReader;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherReplica;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
@@ -241,11 +241,11 @@ final class TopicSearch {
     return timestampMs -> timestampMs > nowMs || nowMs - timestampMs >= keptMs;
   }
 
-  private static List<OtherReplica> others(ReplicaSource own, List<ReplicaSource> sources) {
+  private static List<OtherCleaner> others(ReplicaSource own, List<ReplicaSource> sources) {
     return sources.stream()
         .filter(source -> !source.equals(own))
         .flatMap(
-            source -> OtherReplica.in(source.logDir(), source.name(), source.partition()).stream())
+            source -> OtherCleaner.in(source.logDir(), source.name(), source.partition()).stream())
         .toList();
   }
 
@@ -253,7 +253,7 @@ final class TopicSearch {
   private void explain(
       ReplicaScan scan,
       boolean isReadable,
-      List<OtherReplica> others,
+      List<OtherCleaner> others,
       Map<Long, Map<String, Optional<Obstacle>>> obstacles,
       Map<String, Obstacle> laterRetention)
       throws IOException {

@@ -14,8 +14,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
-import org.logdiff.analysis.command.export.Batch;
 import org.logdiff.analysis.command.export.Hole;
+import org.logdiff.analysis.command.export.IntactBatch;
 import org.logdiff.analysis.command.export.Piece;
 import org.logdiff.analysis.command.export.RestoredMarker;
 import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
@@ -107,7 +107,7 @@ final class DirectoryWriter {
     Piece.Source log = draft.walk();
     long damagedUpTo = -1;
     for (Piece piece = log.next(); piece != null; piece = log.next()) {
-      if (piece instanceof Batch batch) {
+      if (piece instanceof IntactBatch batch) {
         while (!markers.isEmpty() && markers.peek().offset() < batch.firstOffset()) {
           append(markers.poll());
         }
@@ -195,7 +195,7 @@ final class DirectoryWriter {
    * A gap between two segments looks like a missing segment, and {@code start} would ask for its
    * files. So an empty batch takes the place of damage at the end of a segment too.
    */
-  private void endDamagedSegment(long lastDamagedOffset, Batch next) throws IOException {
+  private void endDamagedSegment(long lastDamagedOffset, IntactBatch next) throws IOException {
     long nextBase = replica.segments().get(replica.segmentOf(next.firstOffset())).baseOffset();
     if (lastDamagedOffset >= endOffset && lastDamagedOffset == nextBase - 1) {
       appendMade(WrittenBatches.empty(lastDamagedOffset));
@@ -207,7 +207,7 @@ final class DirectoryWriter {
     return entry != null && entry.hasOpenTransaction();
   }
 
-  private void count(Batch batch) {
+  private void count(IntactBatch batch) {
     boolean wasKeeping = isKeeping;
     isKeeping = batch.filledFrom == null && !batch.isRepaired;
     long data = batch.header.isControl() ? 0 : batch.header.recordsCount();
@@ -236,7 +236,7 @@ final class DirectoryWriter {
   }
 
   private void appendMade(byte[] bytes) throws IOException {
-    Batch batch = Batch.of(bytes, false);
+    IntactBatch batch = IntactBatch.of(bytes, false);
     int before = epochs.isEmpty() ? 0 : epochs.get(epochs.size() - 1).epoch();
     OptionalInt stored = replica.leaderEpochs().epochAt(batch.firstOffset());
     append(batch, fitsCheckpoint ? stored.orElse(before) : before);
@@ -245,7 +245,7 @@ final class DirectoryWriter {
   /**
    * @param rightEpoch null if the batch has it
    */
-  private void append(Batch batch, Integer rightEpoch) throws IOException {
+  private void append(IntactBatch batch, Integer rightEpoch) throws IOException {
     RecordBatchHeader header = batch.header;
     endTiered(header.baseOffset());
     long oldBase = replica.segments().get(replica.segmentOf(header.baseOffset())).baseOffset();
@@ -340,7 +340,7 @@ final class DirectoryWriter {
   }
 
   /** Source: {@code ProducerAppendInfo}, {@code ProducerStateManager.lastStableOffset}, 4.4.0. */
-  private void noteProducer(Batch batch) throws IOException {
+  private void noteProducer(IntactBatch batch) throws IOException {
     RecordBatchHeader header = batch.header;
     long id = header.producerId();
     ProducerEntry old =

@@ -3,13 +3,13 @@ package org.logdiff.analysis.command.salvage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.command.export.Batch;
 import org.logdiff.analysis.command.export.GivenReplica;
 import org.logdiff.analysis.command.export.Hole;
+import org.logdiff.analysis.command.export.IntactBatch;
+import org.logdiff.analysis.command.export.LogOutcomes;
 import org.logdiff.analysis.command.export.LogWalk;
 import org.logdiff.analysis.command.export.LostMarkers;
 import org.logdiff.analysis.command.export.OtherReplica;
-import org.logdiff.analysis.command.export.Outcomes;
 import org.logdiff.analysis.command.export.Piece;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
@@ -18,7 +18,7 @@ import org.logdiff.analysis.report.NotExamined;
 final class Draft {
   final GivenReplica given;
   final List<OtherReplica> donors;
-  final Outcomes outcomes;
+  final LogOutcomes outcomes;
   final LostMarkers markers;
   final EpochRepairs epochs;
   final List<Hole> holes = new ArrayList<>();
@@ -39,13 +39,13 @@ final class Draft {
     epochs = new EpochRepairs(given.replica().leaderEpochs());
     LogWalk own = new LogWalk(given, true);
     Piece.Source log = filled(own).notingLosses(lost);
-    outcomes = Outcomes.of(given, () -> noted(log.next()), markers, mustEndAll);
+    outcomes = LogOutcomes.of(given, () -> noted(log.next()), markers, mustEndAll);
     epochs.end();
     doubts = own.doubts(!given.segments().isBeyondAllCommitted(endOffset));
   }
 
   private Piece noted(Piece piece) {
-    if (piece instanceof Batch batch) {
+    if (piece instanceof IntactBatch batch) {
       epochs.take(batch.header);
       isFilled |= batch.filledFrom != null;
     } else if (piece instanceof Hole hole) {

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.command.salvage;
 
 import java.io.IOException;
-import org.logdiff.analysis.command.export.Batch;
 import org.logdiff.analysis.command.export.Hole;
+import org.logdiff.analysis.command.export.IntactBatch;
 import org.logdiff.analysis.command.export.LogWalk;
 import org.logdiff.analysis.command.export.OtherReplica;
 import org.logdiff.analysis.command.export.Piece;
@@ -64,7 +64,7 @@ final class FilledWalk implements Piece.Source {
           donor.given().mayBeCompacted() ? Hole.Kind.COMPACTED : hole.kind(),
           there == null ? limit : Math.min(limit, there.firstOffset() - 1));
     }
-    return there instanceof Batch batch
+    return there instanceof IntactBatch batch
             && batch.firstOffset() == nextOffset
             && batch.lastOffset() <= limit
             && (batch.header.isControl() || isReadable(batch))
@@ -72,7 +72,7 @@ final class FilledWalk implements Piece.Source {
         : rest(hole.kind(), Math.min(limit, there.lastOffset()));
   }
 
-  private boolean isReadable(Batch batch) {
+  private boolean isReadable(IntactBatch batch) {
     return records.isReadable(batch.array, batch.at, false)
         || !LogWalk.isDamage(batch.header, records.trouble());
   }

@@ -19,15 +19,15 @@ import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.command.examination.ComparedReplica;
 import org.logdiff.analysis.command.examination.ReplicaExamination;
-import org.logdiff.analysis.command.export.Batch;
 import org.logdiff.analysis.command.export.Destination;
 import org.logdiff.analysis.command.export.GivenReplica;
 import org.logdiff.analysis.command.export.Hole;
+import org.logdiff.analysis.command.export.IntactBatch;
+import org.logdiff.analysis.command.export.LogOutcome;
 import org.logdiff.analysis.command.export.LogWalk;
 import org.logdiff.analysis.command.export.LooseSegments;
 import org.logdiff.analysis.command.export.LostMarkers;
 import org.logdiff.analysis.command.export.OtherReplica;
-import org.logdiff.analysis.command.export.Outcome;
 import org.logdiff.analysis.command.export.Piece;
 import org.logdiff.analysis.command.export.RestoredMarker;
 import org.logdiff.analysis.command.export.UnendedTransaction;
@@ -176,7 +176,7 @@ public final class Salvage {
     if (!failures.isEmpty()) {
       return Optional.empty();
     }
-    if (!unended(draft, Outcome.OPEN).isEmpty() && !draft.isFilled && draft.lost.isEmpty()) {
+    if (!unended(draft, LogOutcome.OPEN).isEmpty() && !draft.isFilled && draft.lost.isEmpty()) {
       given.againstCoordinators(request.brokerNames()).ifPresent(notes::add);
     }
     DirectoryWriter writer =
@@ -330,7 +330,7 @@ public final class Salvage {
                 .formatted(hole.firstOffset(), hole.why()));
       }
     }
-    List<UnendedTransaction> unknown = unended(draft, Outcome.UNKNOWN);
+    List<UnendedTransaction> unknown = unended(draft, LogOutcome.UNKNOWN);
     for (UnendedTransaction transaction : unknown.stream().limit(NAMED_TRANSACTIONS).toList()) {
       refusals.add(
           "nothing proves how the transaction that begins at offset %d (producer %d) has ended: %s"
@@ -369,7 +369,7 @@ public final class Salvage {
         .toList();
   }
 
-  private static List<UnendedTransaction> unended(Draft draft, Outcome outcome) {
+  private static List<UnendedTransaction> unended(Draft draft, LogOutcome outcome) {
     return draft.outcomes.unended().stream().filter(each -> each.outcome() == outcome).toList();
   }
 
@@ -445,7 +445,7 @@ public final class Salvage {
         writer.repairedMarkers,
         List.copyOf(draft.epochs.repaired().keySet()),
         writer.resetEpochs,
-        unended(draft, Outcome.OPEN).stream()
+        unended(draft, LogOutcome.OPEN).stream()
             .filter(open -> writer.isOpen(open.producerId()))
             .toList(),
         unused,
@@ -654,7 +654,7 @@ public final class Salvage {
     long sharedEnd = Math.min(draft.endOffset, other.sharedEndOffset());
     LogWalk walk = new LogWalk(other.given(), true);
     for (Piece piece = walk.next(); piece != null; piece = walk.next()) {
-      if (piece instanceof Batch batch
+      if (piece instanceof IntactBatch batch
           && !batch.header.isEmpty()
           && (batch.lastOffset() >= sharedEnd
               || draft.lost.intersects(batch.firstOffset(), batch.lastOffset()))) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.command.export.Outcome;
+import org.logdiff.analysis.command.export.LogOutcome;
 import org.logdiff.analysis.command.export.ReadSegments;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
@@ -29,7 +29,7 @@ public record SalvageRequest(
     Path out,
     List<List<Path>> beside,
     Optional<KafkaUuid> topicId,
-    Map<Long, Outcome> outcomes,
+    Map<Long, LogOutcome> outcomes,
     boolean withDeleted,
     GivenConfig config,
     long nowMs,

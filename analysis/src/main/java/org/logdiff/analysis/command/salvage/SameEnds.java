@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.command.export.Batch;
+import org.logdiff.analysis.command.export.IntactBatch;
 import org.logdiff.analysis.command.export.LatestRecords;
+import org.logdiff.analysis.command.export.LogOutcome;
 import org.logdiff.analysis.command.export.LogWalk;
 import org.logdiff.analysis.command.export.OtherReplica;
-import org.logdiff.analysis.command.export.Outcome;
 import org.logdiff.analysis.command.export.Piece;
 import org.logdiff.analysis.command.export.Seeker;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -40,20 +40,20 @@ final class SameEnds {
     Set<Long> openOnBoth = new HashSet<>();
     Piece.Source log = draft.walk();
     for (Piece piece = log.next(); piece != null; piece = log.next()) {
-      if (piece instanceof Batch batch
+      if (piece instanceof IntactBatch batch
           && batch.header.isTransactional()
           && !batch.header.isControl()
           && !batch.header.isEmpty()
           && other.covers(batch.firstOffset())
-          && seeker.reaching(batch.firstOffset()) instanceof Batch there
+          && seeker.reaching(batch.firstOffset()) instanceof IntactBatch there
           && there.firstOffset() == batch.firstOffset()) {
-        Outcome ours = draft.outcomes.of(batch.header);
-        Outcome theirs = other.outcomes().of(there.header);
+        LogOutcome ours = draft.outcomes.of(batch.header);
+        LogOutcome theirs = other.outcomes().of(there.header);
         boolean differs =
             ours != theirs
-                && (theirs == Outcome.COMMITTED || theirs == Outcome.ABORTED)
-                && ours != Outcome.UNKNOWN
-                && (ours != Outcome.OPEN
+                && (theirs == LogOutcome.COMMITTED || theirs == LogOutcome.ABORTED)
+                && ours != LogOutcome.UNKNOWN
+                && (ours != LogOutcome.OPEN
                     || (openOnBoth.add(batch.header.producerId())
                         && endsBelow(other, batch.header, draft.endOffset)));
         if (differs) {
@@ -66,7 +66,7 @@ final class SameEnds {
     return Optional.empty();
   }
 
-  private static String word(Outcome outcome) {
+  private static String word(LogOutcome outcome) {
     return outcome.name().toLowerCase(Locale.ROOT);
   }
 
@@ -77,7 +77,7 @@ final class SameEnds {
     for (Piece piece = walk.next();
         piece != null && piece.firstOffset() < endOffset;
         piece = walk.next()) {
-      if (piece instanceof Batch batch
+      if (piece instanceof IntactBatch batch
           && batch.firstOffset() > data.baseOffset()
           && batch.header.producerId() == data.producerId()
           && batch.marker(records).isPresent()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.command.examination.ReplicaExamination;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.PartitionRoles;
@@ -170,7 +170,7 @@ final class BrokerStart {
       tell(
           hazard,
           StartFindings.LOG_DIR,
-          detail -> detail.with(Detail.Fact.LOG_DIRS_OF_SEVERAL_NODES, isOfIds));
+          detail -> detail.with(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES, isOfIds));
     }
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
@@ -620,7 +620,7 @@ final class BrokerStart {
   /**
    * @param facts adds those on which the plan depends
    */
-  private void tell(Hazard hazard, String partition, UnaryOperator<Detail> facts) {
+  private void tell(Hazard hazard, String partition, UnaryOperator<FindingDetail> facts) {
     hazards.add(hazard);
     new StartFindings(name, nodeId(), partition)
         .of(view, hazard)
@@ -714,7 +714,7 @@ final class BrokerStart {
                   finding
                       .detail()
                       .with(
-                          Detail.Fact.MAY_START_UNCLEAN,
+                          FindingDetail.Fact.MAY_START_UNCLEAN,
                           mayStartUnclean && isOfEligibleLeader(hazard))));
         });
   }

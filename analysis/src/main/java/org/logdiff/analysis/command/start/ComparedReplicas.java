@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.examination.ComparedReplica;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
@@ -50,7 +50,7 @@ record ComparedReplicas(
   /** Whether the node's election can make another replica truncate its tail. */
   private static boolean mayCause(
       PartitionReport partition, Finding finding, Optional<Integer> nodeId) {
-    return finding.detail().has(Detail.Fact.AWAITS_ELECTION)
+    return finding.detail().has(FindingDetail.Fact.AWAITS_ELECTION)
         && partition
             .background()
             .placement()
@@ -72,7 +72,7 @@ record ComparedReplicas(
   Map<String, List<Finding>> copiesOn(Optional<Integer> nodeId) {
     return select(
             (partition, finding) ->
-                finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG)
+                finding.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG)
                     && concerns(partition, finding, nodeId))
         .stream()
         .collect(
@@ -182,8 +182,8 @@ record ComparedReplicas(
         partition.findings().stream()
             .filter(
                 each ->
-                    !each.detail().has(Detail.Fact.LOST_COMMITTED_END)
-                        && !each.detail().has(Detail.Fact.ELECTED_WITH_EMPTY_DISK))
+                    !each.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)
+                        && !each.detail().has(FindingDetail.Fact.ELECTED_WITH_EMPTY_DISK))
             .toList();
     return !partition.replicas().isEmpty()
         && VerdictRule.of(
@@ -221,7 +221,7 @@ record ComparedReplicas(
                             (finding.kind() != FindingKind.MISSING_SEGMENT
                                     && !finding
                                         .detail()
-                                        .has(Detail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
+                                        .has(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
                                 || !settled.contains(finding.replica()))
                     .toList(),
                 partition.notExamined().stream()
@@ -270,7 +270,7 @@ record ComparedReplicas(
     // If another replica had the marker, the comparison would have reported this one.
     boolean isOnAllReplicas =
         KindTable.of(finding).consequence() == Consequence.CONSUMERS_ARE_BLOCKED
-            && (!finding.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)
+            && (!finding.detail().has(FindingDetail.Fact.MARKER_WAS_WRITTEN)
                 || partitions.stream().anyMatch(each -> each.partition().equals(partition)));
     return new StartReport.ReplicaError(
         partition,

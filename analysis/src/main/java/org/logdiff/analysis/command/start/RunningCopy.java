@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
@@ -69,11 +69,11 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
       return Optional.of(
           finding
               .withSummary("if the brokers are down: " + finding.summary())
-              .withDetail(finding.detail().with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true)));
+              .withDetail(finding.detail().with(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY, true)));
     }
     return Optional.of(
         hazard != null && hazard.concernsPendingDeletion() && isDown()
-            ? finding.withDetail(finding.detail().with(Detail.Fact.BROKER_IS_DOWN, true))
+            ? finding.withDetail(finding.detail().with(FindingDetail.Fact.BROKER_IS_DOWN, true))
             : finding);
   }
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.Election;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.PartitionRoles;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
@@ -221,7 +221,7 @@ record SkippedMarkerRisk(
         .assumptions(
             List.of("the coordinator runs Kafka 4.3 or later, without a fix for KAFKA-20734"))
         .detail(
-            Detail.NONE.withShortIsrs(List.of(new ShortIsr(null, List.of(), order, null, null))))
+            FindingDetail.NONE.withShortIsrs(List.of(new ShortIsr(null, List.of(), order, null, null))))
         .build();
   }
 }

@@ -30,7 +30,7 @@ final class Account {
   final Set<ConfigValue> settings = new LinkedHashSet<>();
   final List<SpacePlanner.Need> needs = new ArrayList<>();
 
-  /** What a stopped broker can start without; {@link Room} has the last word. */
+  /** What a stopped broker can start without; {@link MovableFiles} has the last word. */
   final List<DirectoryEntry> movable = new ArrayList<>();
 
   /** Sentences about the records in the movable files that the broker does not serve. */

@@ -28,7 +28,7 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerSettings;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherReplica;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.SegmentRoll;
 import org.logdiff.analysis.evidence.config.CompactionPause;
@@ -107,7 +107,7 @@ final class CompactionAccount {
    */
   void enter(
       Replica replica,
-      List<OtherReplica> others,
+      List<OtherCleaner> others,
       CleanerProfile profile,
       KeyCensus census,
       LongConsumer bytesRead)

@@ -266,7 +266,7 @@ final class PartitionAccounts {
             || account.unknownFiles.stream().noneMatch(name -> name.contains("tierstate")))
         && directory.leftoverSegments().stream()
             .noneMatch(files -> files.leftover().orElseThrow() == LeftoverSuffix.SWAP)) {
-      Room.offerExpired(survey, account, log, limits, highWatermark);
+      MovableFiles.offerExpired(survey, account, log, limits, highWatermark);
     }
     if (config.isCompacted()) {
       compact(account, place, log, retention);

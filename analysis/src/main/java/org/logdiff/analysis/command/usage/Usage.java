@@ -27,7 +27,7 @@ import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.account.UploadHistory;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerProfile;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherReplica;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
 import org.logdiff.analysis.diagnosis.invariant.LinkedFiles;
 import org.logdiff.analysis.diagnosis.invariant.StoppedBrokers;
 import org.logdiff.analysis.evidence.replica.LogDir;
@@ -79,11 +79,11 @@ public final class Usage {
       Watcher watcher,
       List<NotExamined> notes,
       List<String> failures) {
-    List<OtherReplica> otherReplicas(TopicPartition partition) {
+    List<OtherCleaner> otherReplicas(TopicPartition partition) {
       return otherBrokers.stream()
           .flatMap(
               logDir ->
-                  OtherReplica.in(logDir, request.brokerNames().ofLogDir(logDir.path()), partition)
+                  OtherCleaner.in(logDir, request.brokerNames().ofLogDir(logDir.path()), partition)
                       .stream())
           .toList();
     }
@@ -285,7 +285,7 @@ public final class Usage {
     List<SpacePlanner.Need> needs = new ArrayList<>();
     if (request.makesRoom()) {
       Set<Path> relieved =
-          new Room(view, paths, request.config(), startMs, request.brokerNames())
+          new MovableFiles(view, paths, request.config(), startMs, request.brokerNames())
               .make(accounts, notes, failures);
       for (Path logDir : paths) {
         if (!relieved.contains(logDir)) {

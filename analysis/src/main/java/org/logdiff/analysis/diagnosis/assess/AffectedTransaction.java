@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -57,7 +57,7 @@ public record AffectedTransaction(
             && finding.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS)) {
       return Optional.empty();
     }
-    Detail detail = finding.detail();
+    FindingDetail detail = finding.detail();
     Lack marker = Lack.of(finding);
     return Optional.of(
         new AffectedTransaction(
@@ -106,7 +106,7 @@ public record AffectedTransaction(
   }
 
   private static Served served(Finding finding, Lack marker) {
-    Detail detail = finding.detail();
+    FindingDetail detail = finding.detail();
     if (detail.has(Fact.SERVED_AS_COMMITTED) || detail.has(Fact.REPLACED_BY_COMMIT)) {
       return Served.COMMITTED;
     } else if (detail.has(Fact.SERVED_AS_ABORTED) || detail.has(Fact.REPLACED_BY_ABORT)) {

@@ -107,7 +107,7 @@ public final class CopyDoubts {
 
   private Optional<Finding> withDoubt(Finding finding) throws IOException {
     int own = numberOf(finding.replica());
-    if (finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN)) {
+    if (finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN)) {
       return Optional.of(finding);
     }
     if (KindTable.comparesIndexWithLog(finding) && own >= 0) {
@@ -128,7 +128,7 @@ public final class CopyDoubts {
   private int tornReplica(Finding finding, int own) throws IOException {
     KindMeaning meaning = KindMeaning.of(finding);
     if (finding.severity() == Severity.INFO
-        || finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)) {
+        || finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)) {
       return -1;
     }
     Optional<Exhibit> record = finding.exhibits().stream().findFirst();
@@ -345,7 +345,7 @@ public final class CopyDoubts {
     }
     return finding
         .with(causes)
-        .withDetail(finding.detail().with(Detail.Fact.COPY_MAY_BE_TORN, true));
+        .withDetail(finding.detail().with(FindingDetail.Fact.COPY_MAY_BE_TORN, true));
   }
 
   /**

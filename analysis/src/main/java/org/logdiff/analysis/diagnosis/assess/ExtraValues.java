@@ -85,8 +85,8 @@ public record ExtraValues(
   }
 
   private static boolean speaksAgainstDeletion(Finding finding) {
-    return finding.detail().has(Detail.Fact.NO_CAUSE_FITS)
-        || finding.detail().has(Detail.Fact.TOO_FEW_OFFSETS)
+    return finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS)
+        || finding.detail().has(FindingDetail.Fact.TOO_FEW_OFFSETS)
         || (finding.key() != null
             && !isDisputed(finding)
             && KindTable.of(finding).lack() != Lack.TOMBSTONE);

@@ -20,7 +20,7 @@ public enum FindingCertainty {
     }
     return ReplicaStates.isOnlyProbable(finding)
             || finding.mayBeOfIncompleteCopy()
-            || finding.detail().has(Detail.Fact.RECORD_IS_ALTERED)
+            || finding.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED)
             || (finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
                 && KindTable.lacksBeginning(finding))
         ? PROBABLE
@@ -37,7 +37,7 @@ public enum FindingCertainty {
 
   /** A finding's summary with its certainty, which is known only after the summary is written. */
   public static String summaryOf(Finding finding) {
-    if (finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN)) {
+    if (finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN)) {
       return finding.summary() + ", unless the log changed while its files were copied";
     }
     return of(finding) == PROBABLE && ReplicaStates.isOnlyProbable(finding)

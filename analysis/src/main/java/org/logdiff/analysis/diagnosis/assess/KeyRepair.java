@@ -143,9 +143,9 @@ public record KeyRepair(
         .map(Finding::detail)
         .anyMatch(
             each ->
-                each.has(Detail.Fact.PROBABLY_NOT_DELETED)
-                    || each.has(Detail.Fact.TOO_FEW_OFFSETS)
-                    || each.has(Detail.Fact.NO_CAUSE_FITS));
+                each.has(FindingDetail.Fact.PROBABLY_NOT_DELETED)
+                    || each.has(FindingDetail.Fact.TOO_FEW_OFFSETS)
+                    || each.has(FindingDetail.Fact.NO_CAUSE_FITS));
   }
 
   /**

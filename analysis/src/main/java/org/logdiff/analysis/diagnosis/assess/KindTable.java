@@ -32,34 +32,34 @@ public record KindTable(
    * A replica that holds another partition's log has nothing that only it has: it lacks its own.
    */
   public static KindTable of(Finding finding) {
-    if (finding.detail().has(Detail.Fact.COPY_MAY_BE_TORN)) {
+    if (finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN)) {
       return of(finding.kind()).undetermined(Consequence.COPY_MAY_BE_TORN);
     }
     if (finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS) {
       return lostOnAll(
-          finding.detail().has(Detail.Fact.LACKS_COMMIT)
+          finding.detail().has(FindingDetail.Fact.LACKS_COMMIT)
               ? Lack.COMMIT
-              : finding.detail().has(Detail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
+              : finding.detail().has(FindingDetail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
     }
-    if (finding.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY)
+    if (finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)
         && finding.kind() != FindingKind.START_SKIPS_MARKER
         && (finding.detail().hazard() == null
             || finding.detail().hazard().cause() != Hazard.Cause.OLDER_THAN_METADATA)) {
-      return finding.detail().has(Detail.Fact.LOST_COMMITTED_END)
+      return finding.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)
           ? of(finding.kind()).undetermined(Consequence.CRASH_OR_RUNNING_COPY)
           : of(finding.kind()).with(Consequence.CRASH_OR_RUNNING_COPY);
     }
-    if (finding.detail().has(Detail.Fact.LOST_COMMITTED_END)) {
+    if (finding.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)) {
       return of(finding.kind())
           .undetermined(
-              finding.detail().has(Detail.Fact.END_LOST_ON_ALL)
+              finding.detail().has(FindingDetail.Fact.END_LOST_ON_ALL)
                   ? Consequence.END_IS_ON_NO_REPLICA
                   : Consequence.SHORT_LOG_CAN_LEAD);
     }
-    if (finding.detail().has(Detail.Fact.ELECTED_WITH_EMPTY_DISK)) {
+    if (finding.detail().has(FindingDetail.Fact.ELECTED_WITH_EMPTY_DISK)) {
       return of(finding.kind()).undetermined(Consequence.MAY_BE_LOST_ON_ALL_REPLICAS);
     }
-    if (finding.detail().has(Detail.Fact.HAS_NO_LEADER_EPOCHS)) {
+    if (finding.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS)) {
       return of(finding.kind()).with(Consequence.DIVERGED_LOG_REJOINS);
     }
     if (finding.kind() == FindingKind.CONFLICTING_RECORD
@@ -71,7 +71,7 @@ public record KindTable(
         && finding.detail().hazard().cause() == Hazard.Cause.ELECTS_DOUBTFUL_LOG) {
       return of(finding.kind()).with(Consequence.SHORT_LOG_CAN_LEAD);
     }
-    if (finding.detail().has(Detail.Fact.EXPIRED_BY_EARLIER_SETTING)) {
+    if (finding.detail().has(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING)) {
       return new KindTable(
           Verdict.CONSISTENT,
           KindMeaning.NONE,
@@ -81,14 +81,14 @@ public record KindTable(
           Consequence.NONE,
           FollowUp.NONE);
     }
-    if (finding.detail().has(Detail.Fact.SEGMENTS_OVERLAP)) {
+    if (finding.detail().has(FindingDetail.Fact.SEGMENTS_OVERLAP)) {
       return of(finding.kind()).with(Consequence.FILES_DISAGREE);
     }
-    if (finding.detail().has(Detail.Fact.SURVIVES_TRUNCATION)) {
+    if (finding.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION)) {
       return of(finding.kind()).with(Consequence.RECORDS_DIFFER);
     }
     return of(
-        finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG)
+        finding.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG)
             ? FindingKind.UNEXPLAINED_LOSS
             : finding.kind());
   }

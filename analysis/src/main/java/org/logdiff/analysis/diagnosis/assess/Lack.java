@@ -28,9 +28,9 @@ public enum Lack {
   }
 
   /** The same for a finding that is still being made. */
-  public static Lack of(KindTable row, Detail detail) {
-    return detail.has(Detail.Fact.NEEDS_COMMIT)
+  public static Lack of(KindTable row, FindingDetail detail) {
+    return detail.has(FindingDetail.Fact.NEEDS_COMMIT)
         ? COMMIT
-        : detail.has(Detail.Fact.NEEDS_ABORT) ? ABORT : row.lack();
+        : detail.has(FindingDetail.Fact.NEEDS_ABORT) ? ABORT : row.lack();
   }
 }

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
@@ -74,11 +74,11 @@ public record LossDetail(
     /** Those of a finding's lost record, before any assumption narrows them; empty if unknown. */
     public static Optional<Offsets> possibleFor(Finding finding) {
       return Optional.ofNullable(finding.detail().loss().possible())
-          .or(() -> Optional.ofNullable(of(new Candidates(finding.candidateOffsets(), false))));
+          .or(() -> Optional.ofNullable(of(new CandidateOffsets(finding.candidateOffsets(), false))));
     }
 
     /** Null if there are no candidates. */
-    public static Offsets of(Candidates candidates) {
+    public static Offsets of(CandidateOffsets candidates) {
       List<OffsetRange> ranges = candidates.ranges();
       return ranges.isEmpty()
           ? null
@@ -147,7 +147,7 @@ public record LossDetail(
    * The deleted value, or the first to the last record of the transaction; empty if none is left.
    */
   public static Optional<OffsetRange> recordsOf(Finding finding) {
-    return finding.fault() == null || finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE)
+    return finding.fault() == null || finding.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE)
         ? Optional.empty()
         : span(finding.fault().records().stream());
   }
@@ -160,7 +160,7 @@ public record LossDetail(
                 Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
   }
 
-  public static LossDetail among(Candidates possible) {
+  public static LossDetail among(CandidateOffsets possible) {
     return new LossDetail(Offsets.of(possible), null, null, null, null, null, null, null, null);
   }
 
@@ -252,7 +252,7 @@ public record LossDetail(
 
   /** Whether a finding's timeline has one outage, and no other outage can be the cause. */
   public static boolean hasOnlyOneOutage(Finding finding) {
-    return !finding.detail().has(Detail.Fact.MAY_BE_OTHER_OUTAGE)
+    return !finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE)
         && finding.timeline().stream().filter(TimelineEntry::isAbsence).count() == 1;
   }
 }

@@ -30,7 +30,7 @@ public record MarkerCertainty(
     }
     boolean isMissing =
         FindingCertainty.of(finding) == PROVEN
-            && (finding.detail().has(Detail.Fact.MISSING_UNDER_EVERY_CAUSE)
+            && (finding.detail().has(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE)
                 || !MissedKinds.mayBeTombstone(finding));
     boolean hasOneType = isMissing && MissedKinds.choice(finding).isEmpty();
     boolean hasOneOffset =

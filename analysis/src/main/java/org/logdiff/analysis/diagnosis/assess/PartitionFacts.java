@@ -103,7 +103,7 @@ public record PartitionFacts(
    *
    * @param detail what is known about its outcome
    */
-  public record OpenTransaction(long producerId, long firstOffset, Detail detail) {}
+  public record OpenTransaction(long producerId, long firstOffset, FindingDetail detail) {}
 
   /** The facts of a report whose evidence is not at hand, as the library's users assess it. */
   public static PartitionFacts of(PartitionReport report) {

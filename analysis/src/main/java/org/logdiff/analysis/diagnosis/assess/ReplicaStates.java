@@ -65,14 +65,14 @@ public final class ReplicaStates {
 
   /** Whether a possible cause blames another replica than the finding does, or no cause fits. */
   static boolean hasAlternative(Finding finding) {
-    return !othersBlamedBy(finding).isEmpty() || finding.detail().has(Detail.Fact.NO_CAUSE_FITS);
+    return !othersBlamedBy(finding).isEmpty() || finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS);
   }
 
   /** Whether the finding's own replica lacks nothing under one of the possible causes. */
   public static boolean isOnlyProbable(Finding finding) {
-    return finding.detail().has(Detail.Fact.NO_CAUSE_FITS)
+    return finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS)
         || (hasAlternative(finding)
-            && !finding.detail().has(Detail.Fact.MISSING_UNDER_EVERY_CAUSE));
+            && !finding.detail().has(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE));
   }
 
   private static List<String> othersBlamedBy(Finding finding) {
@@ -161,7 +161,7 @@ public final class ReplicaStates {
           Math.max(
               lastMissingOffset,
               finding.kind() == FindingKind.MISSING_SEGMENT
-                      || finding.detail().has(Detail.Fact.BLOCKS_FOLLOWER)
+                      || finding.detail().has(FindingDetail.Fact.BLOCKS_FOLLOWER)
                   ? finding.candidateOffsets().get(0).last()
                   : finding.candidateOffsets().get(0).first());
     }
@@ -181,12 +181,12 @@ public final class ReplicaStates {
                   : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;
           case CONTRADICTION ->
-              finding.detail().has(Detail.Fact.RECORD_IS_ALTERED)
+              finding.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED)
                   ? ReplicaState.PROBABLY_WRONG
                   : ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;
           case DIVERGED_TAIL ->
-              finding.detail().has(Detail.Fact.AWAITS_ELECTION) ? null : ReplicaState.DIVERGED_TAIL;
+              finding.detail().has(FindingDetail.Fact.AWAITS_ELECTION) ? null : ReplicaState.DIVERGED_TAIL;
           case NONE -> null;
         };
     if (state != null) {

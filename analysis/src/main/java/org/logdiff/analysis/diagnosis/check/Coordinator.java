@@ -21,16 +21,16 @@ import org.logdiff.analysis.diagnosis.invariant.Contradiction;
 import org.logdiff.analysis.diagnosis.transaction.ProducerState;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.health.ReplicaAge;
-import org.logdiff.analysis.diagnosis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.analysis.diagnosis.transaction.survey.CompletedTransactions;
+import org.logdiff.analysis.diagnosis.transaction.survey.OpenOnBrokers;
 import org.logdiff.analysis.diagnosis.transaction.survey.Outlooks;
-import org.logdiff.analysis.diagnosis.transaction.survey.RunningBrokers;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
@@ -163,7 +163,7 @@ public final class Coordinator {
     if (suspects.isEmpty()) {
       return List.of();
     }
-    ReplicaFacts facts =
+    TransactionPassResult facts =
         TransactionPass.over(replica.untilNextStart(), bytes -> {})
             .finish(
                 copies.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
@@ -202,7 +202,7 @@ public final class Coordinator {
 
   private Outlooks outlooksIn(List<Path> directories) {
     return new Outlooks(
-        view, directories, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names, 1);
+        view, directories, producerId -> true, OptionalInt.empty(), OpenOnBrokers.NONE, names, 1);
   }
 
   JoinedRecords joinedRecordsIn(TopicPartition partition) {
@@ -248,7 +248,7 @@ public final class Coordinator {
     if (asked.isEmpty()) {
       return new LostOnAllCheck.Judged(losses, List.of(), leaderless, ahead);
     }
-    ReplicaFacts facts =
+    TransactionPassResult facts =
         TransactionPass.over(replica.untilNextStart(), bytes -> {}).finish(inSyncMs, partition);
     Optional<ShortIsr> shortIsr = ShortIsr.of(partition, metadata, GivenConfig.NONE);
     List<Outlook> open =

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -51,17 +51,17 @@ final class EarlierCommits {
     }
   }
 
-  private static Detail commitsIn(Finding stored) {
+  private static FindingDetail commitsIn(Finding stored) {
     Matcher group = GROUP.matcher(stored.summary());
     return !group.matches()
-        ? Detail.NONE
-        : Detail.ofCommits(
+        ? FindingDetail.NONE
+        : FindingDetail.ofCommits(
             stored.reasoning().stream()
                 .limit(1)
                 .flatMap(step -> COMMIT.matcher(step.statement()).results())
                 .map(
                     commit ->
-                        new Detail.LostCommit(
+                        new FindingDetail.LostCommit(
                             group.group(1),
                             new TopicPartition(commit.group(2), Integer.parseInt(commit.group(3))),
                             Long.parseLong(commit.group(1))))

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.core.IndexCheck;
 import org.logdiff.analysis.diagnosis.check.core.OrdinaryBatches;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
@@ -120,10 +120,10 @@ final class IndexDensityCheck implements IndexCheck {
                         + "; lookups by timestamp then miss this segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
             .detail(
-                Detail.NONE
-                    .with(Detail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)
+                FindingDetail.NONE
+                    .with(FindingDetail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)
                     .with(
-                        Detail.Fact.MAY_HAVE_ESCAPED_COPY,
+                        FindingDetail.Fact.MAY_HAVE_ESCAPED_COPY,
                         replica.copy().mayStillRun()
                             && replica.copy().reason() != BrokerCopy.Reason.READ_IN_PLACE)));
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.core.CheckContext;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
 import org.logdiff.analysis.diagnosis.check.start.DuplicateDirectories;
@@ -220,7 +220,7 @@ public final class LogDirCheckup {
                     + Shown.partition(partition))
             .about(partition.toString().hashCode())
             .effect("the broker does not start while it has both");
-    draft.detail(found.addedTo(Detail.NONE));
+    draft.detail(found.addedTo(FindingDetail.NONE));
     for (PartitionCopy copy : found.copies()) {
       draft.observed(copy.toString()).exhibit(copy.directory(), 0, 0, null, "one of them");
     }

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.check;
 
 import java.util.Comparator;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
@@ -67,7 +67,7 @@ record MissingSnapshotCheck(ReplicaFindings findings, PartitionDirectory directo
                 "4, snapshot B")
             .effectOnCommitted(
                 "the broker serves the records of that transaction at once, and even after an ABORT")
-            .detail(Detail.NONE.with(Detail.Fact.HAS_NO_SNAPSHOT, true))
+            .detail(FindingDetail.NONE.with(FindingDetail.Fact.HAS_NO_SNAPSHOT, true))
             .exhibit(
                 active.log().path(),
                 0,

@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.check;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
@@ -36,7 +36,7 @@ final class OffsetOrderCheck extends DamageCheck {
         SegmentOverlap.behind(context().replica(), first.file(), first.damage());
     if (overlap.isPresent()) {
       return draft(FindingKind.OFFSET_OUT_OF_ORDER, overlap.get().inWords())
-          .detail(Detail.of(Detail.Fact.SEGMENTS_OVERLAP))
+          .detail(FindingDetail.of(FindingDetail.Fact.SEGMENTS_OVERLAP))
           .effect(SegmentOverlap.EFFECT);
     }
     long base = context().replica().segments().get(first.segment()).baseOffset();

@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.Exhibit;
@@ -28,8 +28,8 @@ public record OtherPartitions(PartitionSelection selection) {
     return finding.withDetail(
         finding
             .detail()
-            .without(Detail.Fact.OUTSIDE_QUESTION)
-            .with(Detail.Fact.OUTSIDE_QUESTION, isOutside));
+            .without(FindingDetail.Fact.OUTSIDE_QUESTION)
+            .with(FindingDetail.Fact.OUTSIDE_QUESTION, isOutside));
   }
 
   /** The name of a log dir, such as kafka-1, can look like that of a partition. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
 import org.logdiff.analysis.diagnosis.check.account.Entry;

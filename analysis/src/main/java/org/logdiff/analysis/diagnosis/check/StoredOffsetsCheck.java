@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.check;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
@@ -164,8 +164,8 @@ final class StoredOffsetsCheck implements ReplicaCheck {
         findings
             .draft(kind, summary)
             .detail(
-                Detail.NONE.with(
-                    Detail.Fact.MAY_BE_OF_RUNNING_COPY,
+                FindingDetail.NONE.with(
+                    FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY,
                     copying == Copying.MAY_EXPLAIN
                         && checkpoint == OffsetCheckpoint.Kind.HIGH_WATERMARK))
             .at(offset.getAsLong())

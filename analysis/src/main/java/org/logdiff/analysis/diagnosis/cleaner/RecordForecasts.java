@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Fate;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Forecast;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Forecasts;
+import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.fate.RecordType;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -54,7 +54,7 @@ final class RecordForecasts implements Forecasts {
     for (long offset : offsets) {
       if (offset < log.logStartOffset() || offset >= log.logEndOffset()) {
         Fate outside = offset < log.logStartOffset() ? Fate.BELOW_LOG_START : Fate.BEYOND_LOG_END;
-        forecasts.put(offset, new Forecast(RecordType.UNKNOWN, null, Ruling.of(outside)));
+        forecasts.put(offset, new Forecast(RecordType.UNKNOWN, null, OffsetRuling.of(outside)));
         continue;
       }
       Optional<FollowedRecord> record = FollowedRecord.at(log, offset, batches);
@@ -90,7 +90,7 @@ final class RecordForecasts implements Forecasts {
     return new Forecast(
         RecordType.UNKNOWN,
         place.batch().map(RecordForecasts::producerOf).orElse(null),
-        Ruling.of(fate));
+        OffsetRuling.of(fate));
   }
 
   private static Long producerOf(RecordBatchHeader batch) {
@@ -127,11 +127,11 @@ final class RecordForecasts implements Forecasts {
     }
   }
 
-  private Ruling ruling(FollowedRecord record) {
+  private OffsetRuling ruling(FollowedRecord record) {
     if (!config.compacted() || record.isUncertain) {
-      return Ruling.of(record.isUncertain ? Fate.UNKNOWN : Fate.KEPT_WITHOUT_COMPACTION);
+      return OffsetRuling.of(record.isUncertain ? Fate.UNKNOWN : Fate.KEPT_WITHOUT_COMPACTION);
     }
-    Ruling byAnyRule = ruling(record, fate(record, record.successorOffset != null));
+    OffsetRuling byAnyRule = ruling(record, fate(record, record.successorOffset != null));
     boolean isImminent =
         byAnyRule.fate() == Fate.WILL_BE_REPLACED
             && !byAnyRule.waitsForRoll()
@@ -140,10 +140,10 @@ final class RecordForecasts implements Forecasts {
       return byAnyRule;
     }
     // A tombstone can expire while the cleaner cannot reach the later record of its key.
-    Ruling byExpiry = ruling(record, fate(record, false));
+    OffsetRuling byExpiry = ruling(record, fate(record, false));
     return byAnyRule.fate() == Fate.KEPT_BY_OPEN_TRANSACTION
         ? byExpiry
-        : new Ruling(
+        : new OffsetRuling(
             Fate.WILL_EXPIRE_OR_BE_REPLACED,
             record.successorOffset,
             record.markerOffset,
@@ -151,7 +151,7 @@ final class RecordForecasts implements Forecasts {
             byExpiry.waitsForRoll());
   }
 
-  private Ruling ruling(FollowedRecord record, Fate fate) {
+  private OffsetRuling ruling(FollowedRecord record, Fate fate) {
 
     boolean isInOpenTransaction =
         record.batch.isTransactional()
@@ -162,16 +162,16 @@ final class RecordForecasts implements Forecasts {
         && (fate == Fate.KEPT_AS_LATEST
             || fate == Fate.KEPT_AS_CONTROL
             || fate == Fate.KEPT_WITH_DATA)) {
-      return new Ruling(fate, null, record.markerOffset, null, false);
+      return new OffsetRuling(fate, null, record.markerOffset, null, false);
     }
     Long successor = fate == Fate.WILL_BE_REPLACED ? record.successorOffset : null;
     long mustReach = successor == null ? record.offset : successor;
     if (isInOpenTransaction
         || mustReach >= reach.firstUncleanableOffset()
         || !reach.choice().isPass()) {
-      return new Ruling(Fate.KEPT_BY_OPEN_TRANSACTION, log.lastStableOffset(), null, null, false);
+      return new OffsetRuling(Fate.KEPT_BY_OPEN_TRANSACTION, log.lastStableOffset(), null, null, false);
     }
-    return new Ruling(
+    return new OffsetRuling(
         fate,
         successor,
         record.markerOffset,

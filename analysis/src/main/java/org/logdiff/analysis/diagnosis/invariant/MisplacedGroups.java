@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -106,7 +106,7 @@ public final class MisplacedGroups {
       List<Finding> findings) {
     SortedMap<String, SortedMap<TopicPartition, Long>> byGroup = new TreeMap<>();
     for (Finding finding : findings) {
-      for (Detail.LostCommit commit : finding.detail().commits()) {
+      for (FindingDetail.LostCommit commit : finding.detail().commits()) {
         byGroup
             .computeIfAbsent(commit.group(), any -> new TreeMap<>())
             .put(commit.partition(), commit.offset());
@@ -157,14 +157,14 @@ public final class MisplacedGroups {
         .assumptions(List.of(Invariant.COORDINATOR_PARTITION.tolerance()))
         .exhibits(commits.values().stream().limit(1).map(GroupPosition::exhibit).toList())
         .detail(
-            Detail.ofCommits(
+            FindingDetail.ofCommits(
                 commits.entrySet().stream()
                     .flatMap(
                         each ->
                             TopicPartition.parse(each.getKey()).stream()
                                 .map(
                                     partition ->
-                                        new Detail.LostCommit(
+                                        new FindingDetail.LostCommit(
                                             Shown.group(stored.group()),
                                             partition,
                                             each.getValue().offset())))

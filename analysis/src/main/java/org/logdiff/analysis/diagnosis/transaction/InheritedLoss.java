@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.transaction;
 
 import org.logdiff.analysis.evidence.replica.Replica;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 
 /**
  * An end that a replica lacks for a transaction of which the logs have too little for the ledger to
@@ -27,7 +27,7 @@ public record InheritedLoss(
     Replica.SnapshotAt snapshot,
     CoordinatorWord.Ended coordinator,
     boolean isProven,
-    Candidates candidates,
+    CandidateOffsets candidates,
     Fate fate) {
 
   /** What shows that a transaction has ended. */

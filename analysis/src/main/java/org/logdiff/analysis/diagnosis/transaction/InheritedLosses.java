@@ -16,7 +16,7 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.CatchUp;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -391,7 +391,7 @@ public final class InheritedLosses {
                 .isPresent()
             && !ledger.speaksOlderProtocolAround(
                 transaction.producerId(), transaction.producerEpoch());
-    Candidates gaps = isProven ? Candidates.NONE : gapsBetween(transaction.lastOffset(), before);
+    CandidateOffsets gaps = isProven ? CandidateOffsets.NONE : gapsBetween(transaction.lastOffset(), before);
     List<OffsetRange> places = new ArrayList<>(gaps.ranges());
     end.ifPresent(e -> places.add(new OffsetRange(e.firstOffset(), e.firstOffset())));
     // An end that a replica has not fetched yet may lie in what is damaged or was not copied.
@@ -417,7 +417,7 @@ public final class InheritedLosses {
                     witness.snapshot(),
                     witness.coordinator(),
                     gaps.isEmpty() && end.isPresent(),
-                    new Candidates(places, gaps.isCut()),
+                    new CandidateOffsets(places, gaps.isCut()),
                     fate))
         .ifPresent(losses::add);
     return true;
@@ -427,7 +427,7 @@ public final class InheritedLosses {
    * Those of the ledger, which begin with the first batch, and what lies below that. A batch in a
    * diverged tail says nothing of the offset in the log that counts.
    */
-  private Candidates gapsBetween(long after, long before) throws IOException {
+  private CandidateOffsets gapsBetween(long after, long before) throws IOException {
     long first = before;
     for (int s = 0; s < replicas.size(); s++) {
       long next =
@@ -439,13 +439,13 @@ public final class InheritedLosses {
         first = Math.min(first, next);
       }
     }
-    Candidates gaps = ledger.gapsBetween(after, before, LISTED);
+    CandidateOffsets gaps = ledger.gapsBetween(after, before, LISTED);
     if (first <= after + 1) {
       return gaps;
     }
     List<OffsetRange> all = new ArrayList<>(gaps.ranges());
     all.add(new OffsetRange(after + 1, first - 1));
-    return new Candidates(OffsetRanges.of(all).toList(), gaps.isCut());
+    return new CandidateOffsets(OffsetRanges.of(all).toList(), gaps.isCut());
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.format.index.AbortedTxn;
 
 /** Applies the rows of {@link MarkerCase} to transactions of the ledger. */
@@ -97,10 +97,10 @@ public final class MarkerJudge {
                 || part.outcome() == Outcomes.Outcome.ABORTED
             : end.producerEpoch() == transaction.producerEpoch() + 1
                 && ledger.speaksProtocol2(transaction.producerId(), transaction.producerEpoch());
-    Candidates gaps =
-        isOwnEnd ? Candidates.NONE : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
+    CandidateOffsets gaps =
+        isOwnEnd ? CandidateOffsets.NONE : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
     boolean isExact = gaps.isEmpty();
-    Candidates candidates = gaps.and(end.offset());
+    CandidateOffsets candidates = gaps.and(end.offset());
     ReplicaRange range = ranges.get(q);
     if (!range.covers(end.offset())) {
       return range.partsAtEnd() || end.offset() < range.start()
@@ -173,7 +173,7 @@ public final class MarkerJudge {
       return null;
     }
     long before = firstOffsetInIndex(witness, part.producerId(), end.offset());
-    Candidates candidates = ledger.gapsBetween(part.lastOffset(), before, LISTED);
+    CandidateOffsets candidates = ledger.gapsBetween(part.lastOffset(), before, LISTED);
     return new MarkerLoss(
         MarkerCase.INDEXES_DIFFER, q, witness, transaction, part, candidates, false);
   }
@@ -211,7 +211,7 @@ public final class MarkerJudge {
       TransactionPart part,
       TransactionEnd end,
       int witness,
-      Candidates candidates,
+      CandidateOffsets candidates,
       boolean isExact) {
     if (!catchUp.hasSource(q, part, end.offset())) {
       return null;
@@ -266,9 +266,9 @@ public final class MarkerJudge {
     long latest = Math.max(before, Math.min(transaction.nextOffset(), highestEnd()));
     if (mayHideEnd(q, after, part.lastOffset() < transaction.lastOffset() ? latest : before)) {
       return new MarkerLoss(
-          MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, Candidates.NONE, false);
+          MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, CandidateOffsets.NONE, false);
     }
-    Candidates candidates = ledger.gapsBetween(after, before, LISTED);
+    CandidateOffsets candidates = ledger.gapsBetween(after, before, LISTED);
     if (candidates.isEmpty()) {
       return null;
     }
@@ -280,7 +280,7 @@ public final class MarkerJudge {
       return candidates.ranges().get(0).first() >= ranges.get(q).end()
           ? null
           : new MarkerLoss(
-              MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, Candidates.NONE, false);
+              MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, CandidateOffsets.NONE, false);
     }
     long firstCandidate = candidates.ranges().get(0).first();
     if (firstCandidate >= ranges.get(q).end()) {

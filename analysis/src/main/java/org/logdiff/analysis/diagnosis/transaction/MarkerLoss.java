@@ -1,6 +1,6 @@
 package org.logdiff.analysis.diagnosis.transaction;
 
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 
 /**
  * An end marker that a replica lacks.
@@ -16,7 +16,7 @@ public record MarkerLoss(
     int witness,
     ProducerTransaction transaction,
     TransactionPart part,
-    Candidates candidates,
+    CandidateOffsets candidates,
     boolean isExact) {
 
   /** The last offset at which the marker can have been; -1 if unknown. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Confidence;
@@ -416,9 +416,9 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   }
 
   /** Offsets between two, exclusive, at which no replica has a batch. */
-  public Candidates gapsBetween(long after, long before, int most) {
+  public CandidateOffsets gapsBetween(long after, long before, int most) {
     return after + 1 > before - 1
-        ? Candidates.NONE
+        ? CandidateOffsets.NONE
         : nobody.candidates(after + 1, before - 1, most);
   }
 
@@ -426,7 +426,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
    * Where the COMMIT of a producer's data can have been, between two offsets: in a gap before the
    * producer's next marker that may be a COMMIT, on any replica, or at that marker.
    */
-  public Candidates placesOfCommit(long producerId, long after, long before, int most) {
+  public CandidateOffsets placesOfCommit(long producerId, long after, long before, int most) {
     EventsByProducer.OfProducer events = byProducer.of(producerId);
     for (int i = events.firstAbove(after);
         i < events.size() && events.get(i).firstOffset() < before;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.command.start.GivenCluster;
 import org.logdiff.analysis.command.start.StartReport;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -139,17 +139,17 @@ public enum Misdiagnosis {
     };
   }
 
-  private Detail of(Detail right) {
+  private FindingDetail of(FindingDetail right) {
     return this == OPPOSITE ? opposite(right) : harmless(right);
   }
 
   /** An unknown outcome stays unknown, because the owner who is asked gives the wrong answer. */
-  private static Detail opposite(Detail right) {
+  private static FindingDetail opposite(FindingDetail right) {
     boolean isAborted =
         STUCK.stream().anyMatch(right::has)
             && !right.has(Fact.COMMITTED)
             && !right.has(Fact.MAY_BE_COMMITTED);
-    Detail wrong = right.without(Fact.COMMITTED).with(Fact.COMMITTED, isAborted);
+    FindingDetail wrong = right.without(Fact.COMMITTED).with(Fact.COMMITTED, isAborted);
     for (Map.Entry<Fact, Fact> pair : OPPOSITES.entrySet()) {
       wrong =
           wrong
@@ -161,12 +161,12 @@ public enum Misdiagnosis {
     return wrong;
   }
 
-  private static Detail harmless(Detail right) {
+  private static FindingDetail harmless(FindingDetail right) {
     if (right.has(Fact.MAY_BE_RUNNING)) {
-      return Detail.of(Fact.OUTCOME_WAS_SOUGHT, Fact.ABANDONED, Fact.OPEN_ON_ALL_REPLICAS)
+      return FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT, Fact.ABANDONED, Fact.OPEN_ON_ALL_REPLICAS)
           .with(Fact.BEGINS_BELOW_LOG_START, right.has(Fact.BEGINS_BELOW_LOG_START));
     }
-    Detail wrong = right.without(Fact.ABANDONED).without(Fact.JOINS_LATER_TRANSACTION);
+    FindingDetail wrong = right.without(Fact.ABANDONED).without(Fact.JOINS_LATER_TRANSACTION);
     for (Fact fact : PERHAPS_COMMITTED) {
       wrong = wrong.without(fact);
     }

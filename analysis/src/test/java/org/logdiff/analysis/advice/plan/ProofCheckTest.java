@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
@@ -39,11 +39,11 @@ class ProofCheckTest {
   @Test
   void onlyAnAbandonedTransactionThatCannotBeCommittedIsAborted() {
     ActionType abort = ClusterAction.ABORT_TRANSACTION;
-    require(abort, 0, open(Detail.Fact.ABANDONED));
+    require(abort, 0, open(FindingDetail.Fact.ABANDONED));
     assertRefused(() -> require(abort, 0, open()));
-    assertRefused(() -> require(abort, 0, open(Detail.Fact.ABANDONED, Detail.Fact.COMMITTED)));
+    assertRefused(() -> require(abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.COMMITTED)));
     assertRefused(
-        () -> require(abort, 0, open(Detail.Fact.ABANDONED, Detail.Fact.MAY_BE_COMMITTED)));
+        () -> require(abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.MAY_BE_COMMITTED)));
   }
 
   @Test
@@ -51,14 +51,14 @@ class ProofCheckTest {
     FindingBuilder likely =
         finding(LOST_COMMIT_MARKER, "k2")
             .producerId(7L)
-            .detail(Detail.of(Detail.Fact.OUTCOME_IS_ONLY_LIKELY));
+            .detail(FindingDetail.of(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY));
     assertRefused(() -> require(ClusterAction.COMMIT_TRANSACTION, 0, open(), likely));
   }
 
   @Test
   void aCommitNeedsACommitOfTheSameProducer() {
     ActionType commit = ClusterAction.COMMIT_TRANSACTION;
-    require(commit, 0, open(Detail.Fact.COMMITTED));
+    require(commit, 0, open(FindingDetail.Fact.COMMITTED));
     require(commit, 0, open(), finding(LOST_COMMIT_MARKER, "k2").producerId(7L));
     assertRefused(
         () -> require(commit, 0, open(), finding(LOST_COMMIT_MARKER, "k2").producerId(8L)));
@@ -108,8 +108,8 @@ class ProofCheckTest {
         .value(ConfigKey.RETENTION_MS);
   }
 
-  private static FindingBuilder open(Detail.Fact... facts) {
-    return finding(HANGING_TRANSACTION, null).producerId(7L).detail(Detail.of(facts));
+  private static FindingBuilder open(FindingDetail.Fact... facts) {
+    return finding(HANGING_TRANSACTION, null).producerId(7L).detail(FindingDetail.of(facts));
   }
 
   /** Checks a step for the first of these findings, with all preconditions. */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.report.FindingKind;
@@ -76,8 +76,8 @@ class RestoreIsrTest {
   }
 
   private static List<Action> actionsAwaiting(int nodeId, List<Integer> isr) {
-    Detail waiting =
-        Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.WAITS_FOR_ISR)
+    FindingDetail waiting =
+        FindingDetail.of(FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.WAITS_FOR_ISR)
             .withShortIsrs(List.of(new ShortIsr(null, isr, List.of(nodeId), 2, null)));
     StatedPartition partition =
         new StatedPartition(

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.evidence.replica.BrokerCopy.Reason;
@@ -97,7 +97,7 @@ class RunningBrokersLawTest {
     FindingBuilder finding =
         StatedPartition.ofKey("key", kind, kind == FindingKind.DISPUTED_VALUE ? null : "k" + node);
     if (kind.isOfStart()) {
-      finding.detail(Detail.of(new Hazard(Hazard.Cause.RECOVERY_TRUNCATES, Path.of("0.log"), "")));
+      finding.detail(FindingDetail.of(new Hazard(Hazard.Cause.RECOVERY_TRUNCATES, Path.of("0.log"), "")));
       return new StatedPartition(
           finding, StatedPartition.finding(FindingKind.DAMAGED_BATCH, "k" + node));
     }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 
@@ -34,7 +34,7 @@ class SharedProducersTest {
     "STOP_PRODUCER, JOINS_LATER_TRANSACTION, false, false"
   })
   void theOtherPartitionDecides(Note step, Fact fact, boolean forbidsStop, boolean forbidsChoice) {
-    Action other = action(step, open("bar-0", Detail.of(fact), 7));
+    Action other = action(step, open("bar-0", FindingDetail.of(fact), 7));
     assertEquals(
         forbidsStop ? ONLY_8_IS_STOPPED : List.of("stop-producer [7, 8]"),
         beside(other, Note.STOP_PRODUCER, 7, 8));
@@ -65,8 +65,8 @@ class SharedProducersTest {
         inFoo(plan.actions()).stream().filter(each -> each.contains("producer")).toList());
   }
 
-  private static Detail joined() {
-    return Detail.of(Fact.OUTCOME_WAS_SOUGHT, Fact.JOINS_LATER_TRANSACTION);
+  private static FindingDetail joined() {
+    return FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT, Fact.JOINS_LATER_TRANSACTION);
   }
 
   private static List<String> beside(Action other, Note step, long... producerIds) {
@@ -85,7 +85,7 @@ class SharedProducersTest {
         .toList();
   }
 
-  private static PartitionFacts open(String partition, Detail detail, long... producerIds) {
+  private static PartitionFacts open(String partition, FindingDetail detail, long... producerIds) {
     return new StatedPartition()
         .named(partition)
         .assess()

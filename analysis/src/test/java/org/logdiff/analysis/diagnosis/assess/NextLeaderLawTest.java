@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.advice.plan.Leaders;
 import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.RepairLeaders;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -48,7 +48,7 @@ class NextLeaderLawTest {
       StatedPartition partition =
           new StatedPartition(findings.toArray(FindingBuilder[]::new))
               .ledBy(random.nextInt(1, 4), 1, 2, 3);
-      List<AssessedReplica> candidates = new Leaders(partition.assess()).candidates();
+      List<AssessedReplica> candidates = new RepairLeaders(partition.assess()).candidates();
 
       assertFalse(
           suspects.size() < 3
@@ -86,7 +86,7 @@ class NextLeaderLawTest {
   }
 
   private static String candidates(StatedPartition partition) {
-    return names(new Leaders(partition.assess()).candidates());
+    return names(new RepairLeaders(partition.assess()).candidates());
   }
 
   /** As {@link CopyDoubts} leaves a finding that the copy of one replica would explain. */

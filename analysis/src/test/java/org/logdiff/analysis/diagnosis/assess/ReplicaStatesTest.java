@@ -51,7 +51,7 @@ class ReplicaStatesTest {
   void aMarkerThatWasReplacedOnAllLeavesNoneCorrectIfKeysRepairTheRest() {
     FindingBuilder replaced =
         finding(MARKER_LOST_ON_ALL_REPLICAS, null)
-            .detail(Detail.of(Detail.Fact.REPLACED_BY_COMMIT));
+            .detail(FindingDetail.of(FindingDetail.Fact.REPLACED_BY_COMMIT));
     assertStates(
         "IN_DOUBT WRONG IN_DOUBT", new StatedPartition(replaced, finding(LOST_TOMBSTONE, "k2")));
   }
@@ -81,7 +81,7 @@ class ReplicaStatesTest {
     assertStates("CORRECT WRONG", new StatedPartition(loss).logs("0-10 0-20"));
     assertStates(
         "BEHIND WRONG",
-        new StatedPartition(loss.detail(Detail.of(Detail.Fact.BLOCKS_FOLLOWER))).logs("0-10 0-20"));
+        new StatedPartition(loss.detail(FindingDetail.of(FindingDetail.Fact.BLOCKS_FOLLOWER))).logs("0-10 0-20"));
     assertStates(
         "CORRECT DIVERGED_TAIL",
         new StatedPartition(finding(DIVERGED_TAIL, "k2").at(15)).logs("0-10 0-20"));
@@ -93,7 +93,7 @@ class ReplicaStatesTest {
         new Hazard(Hazard.Cause.ELECTS_SHORT_LOG, Path.of("k2"), new OffsetRange(10, 19), "");
     assertStates(
         "BEHIND UNSAFE_TO_START",
-        new StatedPartition(finding(START_LOSES_RECORDS, "k2").detail(Detail.of(election)))
+        new StatedPartition(finding(START_LOSES_RECORDS, "k2").detail(FindingDetail.of(election)))
             .logs("0-10 0-10"));
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Fate;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Forecast;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
+import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.HistoryGenerator;
@@ -160,7 +160,7 @@ class ForecastOracleTest {
       String name, Map<Long, Forecast> forecasts, Set<Long> left, long atMs, boolean isFirstPass) {
     forecasts.forEach(
         (offset, forecast) -> {
-          Ruling ruling = forecast.ruling();
+          OffsetRuling ruling = forecast.ruling();
           boolean stays =
               KEPT.contains(ruling.fate())
                   || ruling.waitsForRoll()
@@ -185,7 +185,7 @@ class ForecastOracleTest {
                 () -> name + ": offset " + offset + " is left at " + atMs + ": " + forecast));
   }
 
-  private static boolean isBefore(long atMs, Ruling ruling) {
+  private static boolean isBefore(long atMs, OffsetRuling ruling) {
     return ruling.notBeforeMs() != null && atMs < ruling.notBeforeMs();
   }
 

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KeyListDigest;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -164,7 +164,7 @@ record LossJson(
             .filter(
                 all ->
                     all.count() > 0
-                        || !first.detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS));
+                        || !first.detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS));
     String lasting = Aliases.lasting(group);
     return new LossJson(
         report.partition(),

@@ -32,8 +32,8 @@ import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.CheckpointEntries;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.advice.plan.words.SaveWords;
-import org.logdiff.analysis.advice.plan.words.Shell;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
@@ -115,7 +115,7 @@ public final class PlanScript {
   /** Writes it. Even without steps, it undoes what the scripts of earlier rounds have changed. */
   public ScriptedKeys render(Plan plan, Appendable out) throws IOException {
     ScriptText script = new ScriptText(out, inputs);
-    KeyRows keyRows = new KeyRows(plan, decoder);
+    DecisionRows keyRows = new DecisionRows(plan, decoder);
     Steps steps = new Steps(plan, keyRows, script);
     steps.collect();
     script.comment(
@@ -149,12 +149,12 @@ public final class PlanScript {
     script.line("HAS_STEPS=" + !plan.steps().isEmpty());
     script.line(
         schemaOptions.stream()
-            .map(Shell::quoted)
+            .map(PosixShell::quoted)
             .collect(Collectors.joining(" ", "SCHEMA_OPTIONS=(", ")")));
     script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
     script.line(
-        "RESET_CLEANER=" + Shell.quoted(CheckpointEntries.resetCleaner(List.of("NAMES")).text()));
+        "RESET_CLEANER=" + PosixShell.quoted(CheckpointEntries.resetCleaner(List.of("NAMES")).text()));
     steps.write();
     keyRows.writeTables(script);
     script.identity(
@@ -207,7 +207,7 @@ public final class PlanScript {
   /** Writes the function with the steps, and collects what they need. */
   private static final class Steps {
     private final Plan plan;
-    private final KeyRows keyRows;
+    private final DecisionRows keyRows;
     private final ScriptText script;
     private final Set<Assessment> partitions = new LinkedHashSet<>();
     private final Set<Assessment> repaired = new LinkedHashSet<>();
@@ -219,7 +219,7 @@ public final class PlanScript {
     private final Set<Assessment> asked = new HashSet<>();
     private int number;
 
-    Steps(Plan plan, KeyRows keyRows, ScriptText script) {
+    Steps(Plan plan, DecisionRows keyRows, ScriptText script) {
       this.keyRows = keyRows;
       this.plan = plan;
       this.script = script;
@@ -322,7 +322,7 @@ public final class PlanScript {
     private void addGateBefore(Action action) {
       if (action.type() != ClusterAction.DECIDE_KEYS
           && targetsOfTopics(action).stream()
-              .anyMatch(each -> KeyRows.isGated(action, each.assessment()))) {
+              .anyMatch(each -> DecisionRows.isGated(action, each.assessment()))) {
         addOnce("Save the keys that differ", SAVE_KEYS, keyRows::savedRows);
         addOnce("Show what changes for each key", DECIDE_KEYS, keyRows::gatedRows);
       } else if (action.phase() == Phase.FINISH && has(DECIDE_KEYS)) {
@@ -499,7 +499,7 @@ public final class PlanScript {
   }
 
   /** Empty if it is not done on the cluster, or the evidence lacks the ids that this takes. */
-  private static Optional<Call> onCluster(Action action, KeyRows keyRows, ScriptText script) {
+  private static Optional<Call> onCluster(Action action, DecisionRows keyRows, ScriptText script) {
     if (!(action.type() instanceof ClusterAction type)
         || targetsOfTopics(action).size() < action.targets().size()) {
       return Optional.empty();
@@ -549,10 +549,10 @@ public final class PlanScript {
               new Call("offer_keys", action.assessments().stream().map(keyRows::scopeRow).toList())
                   .with(script.sentences(PlanWords.of(action)));
           case ASK_ABOUT_APPLICATIONS ->
-              call("ask_about_application", action).with(KeyRows.entries(action)).with(text);
+              call("ask_about_application", action).with(DecisionRows.entries(action)).with(text);
           case ASK_ABOUT_ENTRIES ->
               call("ask_about_entries", action, target -> ids(target.sources()))
-                  .with(KeyRows.entries(action))
+                  .with(DecisionRows.entries(action))
                   .with(text);
           case COMPARE -> call("compare", action).with(text);
           case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);

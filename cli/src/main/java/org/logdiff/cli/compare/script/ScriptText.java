@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -82,7 +82,7 @@ final class ScriptText {
 
   /** Text for people as one word. */
   String word(String text) {
-    return Shell.quoted(printable.text(text));
+    return PosixShell.quoted(printable.text(text));
   }
 
   /** The instructions with their commands, and the risk; each line is indented. */
@@ -125,7 +125,7 @@ final class ScriptText {
     line("STATEMENTS=(" + inputs.statementsForCluster() + ")");
     line(
         "PLAN_STATE_FILE="
-            + Shell.quoted(file.map(each -> each.toAbsolutePath().toString()).orElse("none")));
+            + PosixShell.quoted(file.map(each -> each.toAbsolutePath().toString()).orElse("none")));
   }
 
   /**
@@ -216,8 +216,8 @@ final class ScriptText {
 
   void end(FixedPart part) throws IOException {
     List<String> runtime = ScriptStep.runtime();
-    line("LOGDIFF_JAVA=" + Shell.quoted(runtime.get(0)));
-    line("LOGDIFF_CLASS_PATH=" + Shell.quoted(runtime.get(1)));
+    line("LOGDIFF_JAVA=" + PosixShell.quoted(runtime.get(0)));
+    line("LOGDIFF_CLASS_PATH=" + PosixShell.quoted(runtime.get(1)));
     line("");
     out.append(part.text());
   }

@@ -21,8 +21,8 @@ import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.FollowerLines;
 import org.logdiff.cli.output.text.IncidentAccount;
@@ -174,25 +174,25 @@ public final class ComparisonSummary {
             causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
             Optional.empty(),
             true)
-        : screen(keys, Detail.PLAN);
+        : screen(keys, TextLength.PLAN);
   }
 
   /** The same below the {@link #rows}. A summary leaves the past to {@code --plan}. */
-  public Summary screen(KeyLine keys, Detail detail) {
+  public Summary screen(KeyLine keys, TextLength detail) {
     boolean isConsequenceTold = failingCoordinator().isEmpty();
     return screen(
         causes.sumsUpPartitions()
             ? causes.paragraphs(namesPartitions, isConsequenceTold)
             : causes.paragraphsBelowRows(namesPartitions, isConsequenceTold),
-        impacts(keys, mostImpacts(detail), detail == Detail.VERBOSE),
-        detail != Detail.SUMMARY);
+        impacts(keys, mostImpacts(detail), detail == TextLength.VERBOSE),
+        detail != TextLength.SUMMARY);
   }
 
   /**
    * Each cause takes the room of one impact. An account leaves room only if one has come true. A
    * coordinator that cannot load its partition is always named.
    */
-  private int mostImpacts(Detail detail) {
+  private int mostImpacts(TextLength detail) {
     List<Impact> all =
         unwell.stream()
             .flatMap(each -> ImpactRuns.examples(each.background().impacts()).stream())
@@ -202,7 +202,7 @@ public final class ComparisonSummary {
     if (causes.room().isTight()) {
       return stopsCoordinator && failingCoordinator().isEmpty() ? 1 : 0;
     }
-    if (detail == Detail.SUMMARY && causes.sumsUpPartitions()) {
+    if (detail == TextLength.SUMMARY && causes.sumsUpPartitions()) {
       return stopsCoordinator
               || all.stream().anyMatch(each -> each.leadership() == Impact.Leadership.HAS_LED)
           ? 1

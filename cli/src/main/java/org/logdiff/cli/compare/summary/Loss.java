@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -232,7 +232,7 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** Whether the replica hides only records that the others have compacted away. */
   public boolean hidesOnlyObsoleteRecords() {
-    return all().allMatch(each -> each.detail().has(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS));
+    return all().allMatch(each -> each.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS));
   }
 
   public Present present() {

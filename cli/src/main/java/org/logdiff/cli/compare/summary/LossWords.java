@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -335,7 +335,7 @@ public final class LossWords {
               + ".");
     }
     boolean fitOthers =
-        isOne() && loss.first().finding().detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS);
+        isOne() && loss.first().finding().detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS);
     return Optional.of(
         "This affects "
             + keyWords

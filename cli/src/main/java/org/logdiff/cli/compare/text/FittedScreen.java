@@ -9,9 +9,9 @@ import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.PartitionTable;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.KeyLine;
@@ -30,7 +30,7 @@ final class FittedScreen {
   private final ComparisonSummary summary;
   private final Plan plan;
   private final KeyLine keys;
-  private final Detail detail;
+  private final TextLength detail;
   private final long broken;
 
   /** These take long to make after a large loss, so all drafts share them. */
@@ -38,7 +38,7 @@ final class FittedScreen {
 
   private final List<PlanOutline.Line> steps;
 
-  FittedScreen(ComparisonSummary summary, Plan plan, KeyLine keys, Detail detail) {
+  FittedScreen(ComparisonSummary summary, Plan plan, KeyLine keys, TextLength detail) {
     this.summary = summary;
     this.plan = plan;
     this.keys = keys;
@@ -46,21 +46,21 @@ final class FittedScreen {
     broken = summary.gravestFirst().stream().filter(PartitionSummary::isBroken).count();
 
     rows = summary.rows(keys);
-    steps = detail == Detail.VERBOSE ? List.of() : PlanSection.lines(plan, detail);
+    steps = detail == TextLength.VERBOSE ? List.of() : PlanSection.lines(plan, detail);
   }
 
   void render(Page page) throws IOException {
     for (Room room : Room.values()) {
       Summary words = summary.in(room).screen(keys, detail);
-      if (detail != Detail.SUMMARY
+      if (detail != TextLength.SUMMARY
           || room == Room.LEAST
           || render(words, false, page.draft())
               <= (room == Room.TIGHT ? TALL_TERMINAL_LINES : TERMINAL_LINES)) {
         Optional<Summary> withTable =
-            detail == Detail.SUMMARY ? besideTable(words, page) : Optional.empty();
+            detail == TextLength.SUMMARY ? besideTable(words, page) : Optional.empty();
         render(
             withTable.orElse(words),
-            withTable.isPresent() || (detail == Detail.VERBOSE && needsTable(words)),
+            withTable.isPresent() || (detail == TextLength.VERBOSE && needsTable(words)),
             page);
         return;
       }
@@ -98,7 +98,7 @@ final class FittedScreen {
     if (showsTable) {
       table(summary.table(), page);
     }
-    if (detail != Detail.QUIET) {
+    if (detail != TextLength.QUIET) {
       losses(shown, words.causes().room(), page);
     }
     screen.belowRows(

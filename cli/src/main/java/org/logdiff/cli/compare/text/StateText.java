@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -18,13 +18,13 @@ import org.logdiff.live.state.StateSummary;
 /** What the state file adds to a comparison: earlier findings, and the age of the verdicts. */
 public final class StateText {
   private final Page page;
-  private final Detail detail;
+  private final TextLength detail;
   private final boolean showsNames;
 
   /**
    * @param showsNames false for a redacted report, which gets only the numbers
    */
-  public StateText(Page page, Detail detail, boolean showsNames) {
+  public StateText(Page page, TextLength detail, boolean showsNames) {
     this.page = page;
     this.detail = detail;
     this.showsNames = showsNames;
@@ -32,7 +32,7 @@ public final class StateText {
 
   public void render(ShownState shown) throws IOException {
     StateSummary state = shown.summary();
-    if (detail == Detail.QUIET) {
+    if (detail == TextLength.QUIET) {
       return;
     }
     page.paragraph(2, overview(state));
@@ -118,7 +118,7 @@ public final class StateText {
     if (!showsNames) {
       return Phrases.count(names.size(), "partition", "partitions");
     }
-    return detail == Detail.VERBOSE ? String.join(", ", names) : Phrases.partitions(names);
+    return detail == TextLength.VERBOSE ? String.join(", ", names) : Phrases.partitions(names);
   }
 
   private void findings(List<StateSummary.Remembered> all) throws IOException {

@@ -19,9 +19,9 @@ import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.NotCompared;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.Tallies;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.AskedKeyLines;
@@ -41,7 +41,7 @@ public final class TextRenderer {
   private final Paint paint;
   private final Printable printable;
   private final KeyDisclosure keys;
-  private final Detail detail;
+  private final TextLength detail;
   private final boolean showsAll;
   private boolean isByPartition;
 
@@ -49,11 +49,11 @@ public final class TextRenderer {
    * @param showsAll whether the proof has every finding, and a line for every healthy partition
    */
   public TextRenderer(
-      Paint paint, Printable printable, KeyDisclosure keys, Detail detail, boolean showsAll) {
+      Paint paint, Printable printable, KeyDisclosure keys, TextLength detail, boolean showsAll) {
     this.paint = paint;
     this.printable = printable;
     this.keys = keys;
-    this.detail = showsAll && detail != Detail.QUIET ? Detail.VERBOSE : detail;
+    this.detail = showsAll && detail != TextLength.QUIET ? TextLength.VERBOSE : detail;
     this.showsAll = showsAll;
   }
 
@@ -79,15 +79,15 @@ public final class TextRenderer {
     KeyLine keyLine = new KeyLine(printable, keys);
     ComparisonSummary summary = new ComparisonSummary(result);
     if (isByPartition) {
-      Summary words = summary.screen(keyLine, Detail.SUMMARY);
-      SummaryText brief = new SummaryText(page, Detail.QUIET);
+      Summary words = summary.screen(keyLine, TextLength.SUMMARY);
+      SummaryText brief = new SummaryText(page, TextLength.QUIET);
       brief.verdict(words);
       FittedScreen.table(summary.table(), page);
       brief.foot(words, 0);
       return;
     }
     new FittedScreen(summary, result.plan(), keyLine, detail).render(page);
-    if (detail != Detail.VERBOSE) {
+    if (detail != TextLength.VERBOSE) {
       return;
     }
     SummaryText screen = new SummaryText(page, detail);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.HeldBack;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
@@ -424,7 +424,7 @@ public final class AnswerWords {
   }
 
   private String partitionOption() {
-    return "-p " + Shell.word(Shown.partition(subject.partition()));
+    return "-p " + PosixShell.word(Shown.partition(subject.partition()));
   }
 
   private Command txns(String option) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
@@ -239,7 +239,7 @@ public final class ComparisonWords {
   }
 
   static String selected(String partition) {
-    return "-p " + Shell.word(Shown.partition(partition));
+    return "-p " + PosixShell.word(Shown.partition(partition));
   }
 
   private static void addLossesOnSome(
@@ -296,7 +296,7 @@ public final class ComparisonWords {
     if (keys.salt().isPresent()) {
       return "KEY";
     }
-    return keys.shows(key) ? Shell.word(KeyArgument.of(key)) : keys.lineDigest(key);
+    return keys.shows(key) ? PosixShell.word(KeyArgument.of(key)) : keys.lineDigest(key);
   }
 
   /** The sentence of an example has the offsets of another key. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.command.key.KeyForm;
 import org.logdiff.analysis.command.key.KeyForm.Kind;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.decode.RecordDecoder.Part;
 import org.logdiff.cli.output.decode.SchemaPrefix;
@@ -43,7 +43,7 @@ public final class KeyForms implements KeyForm.Reader {
     if (InternalTopic.of(topic).isPresent()) {
       return new KeyForm(key, key, Kind.PLAIN, Optional.empty(), Optional.empty(), 0, headers);
     }
-    Decoded decoded = decoder.translate(Part.KEY, topic, key, headers);
+    DecodedField decoded = decoder.translate(Part.KEY, topic, key, headers);
     Optional<SchemaPrefix> prefix = SchemaPrefix.ofKey(key, headers);
     Optional<Bytes> meaning = decoded.json().flatMap(KeyForms::tree).map(KeyForms::meaning);
     Kind kind = meaning.isPresent() && decoded.note().isEmpty() ? Kind.DECODED : Kind.GUESSED;

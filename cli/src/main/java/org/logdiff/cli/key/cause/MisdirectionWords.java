@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.command.key.KeyForm;
@@ -129,7 +129,7 @@ public final class MisdirectionWords {
         Command.of(
             "logdiff key --misdirected",
             Command.DIRS,
-            "-t " + Shell.word(Shown.topic(facts.topic().name()))));
+            "-t " + PosixShell.word(Shown.topic(facts.topic().name()))));
     List<Fit> fits = facts.fits(subject);
     if (fits.isEmpty() || !fits.get(0).isByAddedPartitions()) {
       answer.advise(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
@@ -72,7 +72,7 @@ public final class TopicWords {
               Command.comparison()
                   .and(
                       diagnosis.topics().stream()
-                          .map(topic -> "-t " + Shell.word(Shown.topic(topic.name())))
+                          .map(topic -> "-t " + PosixShell.word(Shown.topic(topic.name())))
                           .toList()));
     }
     if (diagnosis.topics().stream().anyMatch(TopicFacts::hasGaps)) {

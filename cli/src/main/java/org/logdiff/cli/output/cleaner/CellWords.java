@@ -3,7 +3,7 @@ package org.logdiff.cli.output.cleaner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
+import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
@@ -19,7 +19,7 @@ final class CellWords {
 
   private CellWords() {}
 
-  static String of(Ruling cell, Column column, CleanerTable table) {
+  static String of(OffsetRuling cell, Column column, CleanerTable table) {
     long atMs = table.atMs();
     boolean isBehind =
         table.columns().stream().anyMatch(other -> other.logEndOffset() > column.logEndOffset());
@@ -89,7 +89,7 @@ final class CellWords {
     return sentence + "." + (cell.fate().isInferred() ? INFERRED : "");
   }
 
-  private static String when(Ruling cell, long atMs) {
+  private static String when(OffsetRuling cell, long atMs) {
     List<String> conditions = new ArrayList<>();
     if (cell.notBeforeMs() != null) {
       conditions.add(

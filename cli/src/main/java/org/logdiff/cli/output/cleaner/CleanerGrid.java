@@ -13,8 +13,8 @@ import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Fate;
+import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.fate.RecordType;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.LogDamage;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
@@ -211,7 +211,7 @@ public record CleanerGrid(
   private static List<String> notes(CleanerTable table) {
     List<Row> rows = table.sections().stream().flatMap(section -> section.rows().stream()).toList();
     List<Fate> fates =
-        rows.stream().flatMap(row -> row.cells().stream()).map(Ruling::fate).toList();
+        rows.stream().flatMap(row -> row.cells().stream()).map(OffsetRuling::fate).toList();
     List<String> notes = new ArrayList<>(nextDeletions(table));
     if (fates.stream().anyMatch(Fate::isInferred)
         || rows.stream().anyMatch(Row::isOffsetInferred)) {

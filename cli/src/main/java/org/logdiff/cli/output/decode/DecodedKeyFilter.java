@@ -39,7 +39,7 @@ final class DecodedKeyFilter implements RecordFilter {
     if (record.keyLength() < 0) {
       return false;
     }
-    Decoded key = decoder.translate(Part.KEY, topic, record);
+    DecodedField key = decoder.translate(Part.KEY, topic, record);
     if (isNumber && key.json().isEmpty() && NumberKeys.isOne(record)) {
       return false; // it was compared as a number
     }
@@ -48,9 +48,9 @@ final class DecodedKeyFilter implements RecordFilter {
       return key.json().filter(this::matchesText).isPresent();
     }
     Bytes bytes = Bytes.copyOf(record.array(), record.keyAt(), record.keyLength());
-    if (key == Decoded.NOTHING) {
+    if (key == DecodedField.NOTHING) {
       key = RecordDecoder.plainJson(bytes);
-      if (key == Decoded.NOTHING && isBinary(bytes) && InternalTopic.of(topic).isEmpty()) {
+      if (key == DecodedField.NOTHING && isBinary(bytes) && InternalTopic.of(topic).isEmpty()) {
         doubts.putIfAbsent(topic, "they are binary, and have no known schema id");
       }
     }

@@ -24,7 +24,7 @@ final class FetchedSchemas {
   /**
    * @throws IOException if the cluster has no such topic, or the client may not read it
    */
-  static SchemaCatalog read(EvidenceView view, ClientSettings cluster, Consumer<String> warnings)
+  static SchemasById read(EvidenceView view, ClientSettings cluster, Consumer<String> warnings)
       throws IOException {
     Path folder = TemporaryFiles.directory(Path.of(System.getProperty("java.io.tmpdir")));
     try (ClusterFetch fetch =
@@ -42,7 +42,7 @@ final class FetchedSchemas {
             ScratchSpace.of(folder, ScratchSpace.Rule.TEMPORARY),
             FetchProgress.NONE)) {
       fetch.run();
-      return SchemaTopic.read(view, fetch.replicasOf(PARTITION), new SchemaCatalog(), warnings);
+      return SchemaTopic.read(view, fetch.replicasOf(PARTITION), new SchemasById(), warnings);
     } finally {
       TemporaryFiles.remove(folder);
     }

@@ -37,7 +37,7 @@ final class GivenSchemas {
   private static final int MOST_FILES = 100_000;
 
   private final EvidenceView view;
-  private final SchemaCatalog catalog = new SchemaCatalog();
+  private final SchemasById catalog = new SchemasById();
   private final List<byte[]> descriptorSets = new ArrayList<>();
   private final Consumer<String> warnings;
   private volatile boolean isUsed;
@@ -47,7 +47,7 @@ final class GivenSchemas {
     this.warnings = warnings;
   }
 
-  SchemaCatalog catalog() {
+  SchemasById catalog() {
     return catalog;
   }
 

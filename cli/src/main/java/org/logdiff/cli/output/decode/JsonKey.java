@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.logdiff.cli.output.decode.Decoded.Format;
+import org.logdiff.cli.output.decode.DecodedField.Format;
 
 /**
  * A key that the user has given as JSON. The order of its fields and its white space do not count.
@@ -54,7 +54,7 @@ final class JsonKey {
   /**
    * @param again decodes the same key once more, with Protobuf's fields in another form
    */
-  boolean matches(Decoded key, Function<FieldForm, Decoded> again) {
+  boolean matches(DecodedField key, Function<FieldForm, DecodedField> again) {
     JsonNode stored = key.json().flatMap(JsonKey::tree).orElse(null);
     if (stored == null) {
       return false;
@@ -75,7 +75,7 @@ final class JsonKey {
             .isPresent();
   }
 
-  private static Optional<JsonNode> tree(Function<FieldForm, Decoded> decoder, FieldForm fields) {
+  private static Optional<JsonNode> tree(Function<FieldForm, DecodedField> decoder, FieldForm fields) {
     return decoder.apply(fields).json().flatMap(JsonKey::tree);
   }
 

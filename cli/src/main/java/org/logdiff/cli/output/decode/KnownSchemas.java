@@ -16,8 +16,8 @@ final class KnownSchemas implements SchemaReferences {
   private final Consumer<String> warnings;
 
   private EvidenceSurvey survey;
-  private SchemaCatalog inEvidence;
-  private SchemaCatalog inCluster;
+  private SchemasById inEvidence;
+  private SchemasById inCluster;
   private String fetchFailure;
 
   KnownSchemas(
@@ -30,11 +30,11 @@ final class KnownSchemas implements SchemaReferences {
   }
 
   /** Those of the registry's topic, in the evidence or else in the cluster. */
-  List<SchemaCatalog.Entry> registered(SchemaId id, boolean mayFetch) {
+  List<SchemasById.Entry> registered(SchemaId id, boolean mayFetch) {
     return mayFetch ? registered(catalog -> catalog.withId(id)) : inEvidence().withId(id);
   }
 
-  private <T> List<T> registered(Function<SchemaCatalog, List<T>> lookUp) {
+  private <T> List<T> registered(Function<SchemasById, List<T>> lookUp) {
     List<T> found = lookUp.apply(inEvidence());
     return found.isEmpty() ? lookUp.apply(inCluster()) : found;
   }
@@ -84,18 +84,18 @@ final class KnownSchemas implements SchemaReferences {
   }
 
   /** Reads every replica, because one may be behind or damaged. */
-  private synchronized SchemaCatalog inEvidence() {
+  private synchronized SchemasById inEvidence() {
     if (inEvidence == null) {
       inEvidence =
-          checked(SchemaTopic.read(view, survey().schemaReplicas(), new SchemaCatalog(), warnings));
+          checked(SchemaTopic.read(view, survey().schemaReplicas(), new SchemasById(), warnings));
     }
     return inEvidence;
   }
 
   /** A failure is only reported later, if a record turns out to need a schema. */
-  private synchronized SchemaCatalog inCluster() {
+  private synchronized SchemasById inCluster() {
     if (inCluster == null) {
-      inCluster = new SchemaCatalog();
+      inCluster = new SchemasById();
       try {
         if (sources.cluster().isPresent()) {
           inCluster = checked(FetchedSchemas.read(view, sources.cluster().get().get(), warnings));
@@ -107,7 +107,7 @@ final class KnownSchemas implements SchemaReferences {
     return inCluster;
   }
 
-  private SchemaCatalog checked(SchemaCatalog catalog) {
+  private SchemasById checked(SchemasById catalog) {
     if (catalog.isFull()) {
       warnings.accept(
           "some schemas were not read, because the others fill a quarter of the heap;"

@@ -49,17 +49,17 @@ final class ProtobufDecoder {
    * A message whose schema is known by its id. That schema is the writer's, so a given type is only
    * used where the schema's text is incomplete or cannot be read.
    */
-  Decoded registered(StoredSchema schema, Envelope envelope, FieldForm fields)
+  DecodedField registered(StoredSchema schema, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     ProtobufMessage message = ProtobufMessage.of(envelope);
     ProtoSchemas.Built built = texts.of(schema);
     Optional<Descriptor> type = Optional.ofNullable(built.file()).flatMap(message::typeIn);
     ProtobufJson.Result result = ProtobufJson.of(type, message.payload(), fields);
-    Decoded decoded = decoded(result, type, ", " + envelope.id());
+    DecodedField decoded = decoded(result, type, ", " + envelope.id());
     if (type.isPresent() && !result.hasUnknownFields()) {
       return decoded;
     }
-    Map<String, Decoded> fitting = fitting(envelope, fields);
+    Map<String, DecodedField> fitting = fitting(envelope, fields);
     if (type.isPresent() ? fitting.containsKey(type.get().getFullName()) : fitting.size() == 1) {
       source.noteUse();
       return type.isPresent()
@@ -83,7 +83,7 @@ final class ProtobufDecoder {
    *
    * @param typeName empty to show the fields by their numbers
    */
-  Decoded unregistered(Optional<String> typeName, Envelope envelope, FieldForm fields)
+  DecodedField unregistered(Optional<String> typeName, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     Optional<Descriptor> type = typeName.flatMap(given::named);
     return decoded(
@@ -93,23 +93,23 @@ final class ProtobufDecoder {
   }
 
   /** A message without a schema id. */
-  Decoded plain(String typeName, ByteBuffer payload, FieldForm fields) throws UndecodableException {
+  DecodedField plain(String typeName, ByteBuffer payload, FieldForm fields) throws UndecodableException {
     Optional<Descriptor> type = given.named(typeName);
     return decoded(ProtobufJson.of(type, payload, fields), type, "");
   }
 
-  private static Decoded decoded(
+  private static DecodedField decoded(
       ProtobufJson.Result result, Optional<Descriptor> type, String afterName) {
-    return Decoded.of(
-            Decoded.Format.PROTOBUF,
+    return DecodedField.of(
+            DecodedField.Format.PROTOBUF,
             result.json(),
             "Protobuf" + type.map(it -> " " + it.getFullName()).orElse("") + afterName)
         .ofType(type.map(Descriptor::getFullName));
   }
 
   /** The message as each given type that it may have, and that knows all of its fields. */
-  Map<String, Decoded> fitting(Envelope envelope, FieldForm fields) {
-    Map<String, Decoded> found = new LinkedHashMap<>();
+  Map<String, DecodedField> fitting(Envelope envelope, FieldForm fields) {
+    Map<String, DecodedField> found = new LinkedHashMap<>();
     ProtobufMessage message;
     try {
       message = ProtobufMessage.of(envelope);

@@ -30,7 +30,7 @@ public final class ReadableKeys {
   public static Optional<String> of(
       RecordDecoder decoder, String topic, Bytes key, List<RecordHeader> headers) {
     ReadableKeys keys = new ReadableKeys(decoder, topic, headers);
-    Decoded decoded = decoder.translate(RecordDecoder.Part.KEY, topic, key, headers);
+    DecodedField decoded = decoder.translate(RecordDecoder.Part.KEY, topic, key, headers);
     if ((decoded.json().isPresent() && decoded.note().isEmpty()) || text(key).isPresent()) {
       return decoded.json();
     }

@@ -113,20 +113,20 @@ public final class RecordDecoder {
     return schemas == null ? Optional.empty() : ExhibitRecords.first(view, exhibit, isWanted);
   }
 
-  public Decoded key(Item.LogRecord item) {
+  public DecodedField key(Item.LogRecord item) {
     return decode(Part.KEY, item, item.record().key());
   }
 
-  public Decoded value(Item.LogRecord item) {
+  public DecodedField value(Item.LogRecord item) {
     return decode(Part.VALUE, item, item.record().value());
   }
 
-  private Decoded decode(Part part, Item.LogRecord item, Optional<Bytes> data) {
+  private DecodedField decode(Part part, Item.LogRecord item, Optional<Bytes> data) {
     if (schemas == null
         || data.isEmpty()
         || item.batch().isControl()
         || item.reading().isPresent()) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     Bytes bytes = data.get();
     List<RecordHeader> headers = item.record().headers();
@@ -144,13 +144,13 @@ public final class RecordDecoder {
    * Decodes a part of the record that a cursor stands on, if that part is not its own text. Plain
    * JSON is therefore left alone, and most other data is dismissed without being copied.
    */
-  public Decoded translate(Part part, String topic, RecordCursor record) {
+  public DecodedField translate(Part part, String topic, RecordCursor record) {
     int at = part == Part.KEY ? record.keyAt() : record.valueAt();
     int length = part == Part.KEY ? record.keyLength() : record.valueLength();
     if (schemas == null
         || length < 0
         || !mayHaveSchema(part, record.hasHeaders(), length > 0 ? record.array()[at] : -1)) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     return translate(
         part,
@@ -162,13 +162,13 @@ public final class RecordDecoder {
   /**
    * @param topic empty if it is not known
    */
-  public Decoded decode(Part part, String topic, Bytes data, List<RecordHeader> headers) {
-    Decoded translated = translate(part, topic, data, headers);
-    return translated == Decoded.NOTHING && schemas != null ? plainJson(data) : translated;
+  public DecodedField decode(Part part, String topic, Bytes data, List<RecordHeader> headers) {
+    DecodedField translated = translate(part, topic, data, headers);
+    return translated == DecodedField.NOTHING && schemas != null ? plainJson(data) : translated;
   }
 
   /** The same as {@link #decode}, but leaves plain JSON alone. */
-  public Decoded translate(Part part, String topic, Bytes data, List<RecordHeader> headers) {
+  public DecodedField translate(Part part, String topic, Bytes data, List<RecordHeader> headers) {
     return translate(part, topic, data, headers, FieldForm.PRESENT);
   }
 
@@ -177,21 +177,21 @@ public final class RecordDecoder {
     return translate(Part.KEY, topic, key, headers, FieldForm.AS_COLUMNS).json();
   }
 
-  Decoded translate(
+  DecodedField translate(
       Part part, String topic, Bytes data, List<RecordHeader> headers, FieldForm fields) {
     if (schemas == null || InternalTopic.of(topic).isPresent()) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     Optional<Envelope> envelope = Envelope.of(part, data, headers);
     Optional<String> typeName = types.of(part);
     if (envelope.isEmpty() && typeName.isEmpty()) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     if (part == Part.KEY ? schemas.survey().hasHashedKeys() : schemas.survey().hasHashedValues()) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     if (data.length() > DecodingLimits.RECORD_BYTES) {
-      return Decoded.refused("it is larger than " + DecodingLimits.RECORD_BYTES + " bytes");
+      return DecodedField.refused("it is larger than " + DecodingLimits.RECORD_BYTES + " bytes");
     }
     SchemaDecoder.Request request = new SchemaDecoder.Request(part, topic, typeName, fields);
     return envelope.isPresent()
@@ -213,7 +213,7 @@ public final class RecordDecoder {
   }
 
   /** An object or an array. One that is on one line keeps its spaces, which matter in a key. */
-  static Decoded plainJson(Bytes data) {
+  static DecodedField plainJson(Bytes data) {
     int first = 0;
     while (first < data.length() && Character.isWhitespace(data.at(first))) {
       first++;
@@ -221,14 +221,14 @@ public final class RecordDecoder {
     if (first == data.length()
         || (data.at(first) != '{' && data.at(first) != '[')
         || data.length() > DecodingLimits.RECORD_BYTES) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     return JsonOutput.utf8(ByteBuffer.wrap(data.toArray()))
         .flatMap(
             text ->
                 JsonOutput.compact(text)
                     .map(compact -> text.chars().anyMatch(c -> c < ' ') ? compact : text))
-        .map(Decoded::plain)
-        .orElse(Decoded.NOTHING);
+        .map(DecodedField::plain)
+        .orElse(DecodedField.NOTHING);
   }
 }

@@ -39,18 +39,18 @@ final class SchemaDecoder {
     this.warnings = warnings;
   }
 
-  Decoded decode(Envelope envelope, Request request) {
+  DecodedField decode(Envelope envelope, Request request) {
     boolean isPlausible = envelope.isInHeader() || envelope.id().isPlausible();
-    List<SchemaCatalog.Entry> entries = given.catalog().withId(envelope.id());
+    List<SchemasById.Entry> entries = given.catalog().withId(envelope.id());
     boolean isGiven = !entries.isEmpty();
     // Asking a cluster is too costly for binary data that merely begins with a magic byte.
     if (!isGiven && !envelope.isApicurios()) {
       entries = known.registered(envelope.id(), isPlausible || envelope.id().guid() != null);
     }
     if (entries.isEmpty()) {
-      return isPlausible ? unknown(envelope, request) : Decoded.NOTHING;
+      return isPlausible ? unknown(envelope, request) : DecodedField.NOTHING;
     }
-    List<SchemaCatalog.Entry> own =
+    List<SchemasById.Entry> own =
         entries.stream()
             .filter(entry -> Subjects.isDefaultOf(entry.subject(), request.topic(), request.part()))
             .toList();
@@ -58,10 +58,10 @@ final class SchemaDecoder {
         own.isEmpty() && envelope.id().guid() == null
             ? subjectOfAnotherTopic(entries, request.topic(), isGiven)
             : Optional.empty();
-    Decoded decoded = known(envelope, own.isEmpty() ? entries : own, foreign, request.fields());
+    DecodedField decoded = known(envelope, own.isEmpty() ? entries : own, foreign, request.fields());
     Optional<Long> number = own.isEmpty() ? envelope.asLong() : Optional.empty();
     if (number.isPresent() && decoded.json().isEmpty()) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     if (isGiven) {
       given.noteUse();
@@ -93,8 +93,8 @@ final class SchemaDecoder {
    *     whose subjects lack the prefix that MirrorMaker gives a topic.
    */
   private static Optional<String> subjectOfAnotherTopic(
-      List<SchemaCatalog.Entry> entries, String topic, boolean isGiven) {
-    for (SchemaCatalog.Entry entry : entries) {
+      List<SchemasById.Entry> entries, String topic, boolean isGiven) {
+    for (SchemasById.Entry entry : entries) {
       String named = Subjects.topicOf(entry.subject());
       if (topic.isEmpty()
           || named.isEmpty()
@@ -106,34 +106,34 @@ final class SchemaDecoder {
     return Optional.of(entries.get(0).subject());
   }
 
-  private Decoded known(
+  private DecodedField known(
       Envelope envelope,
-      List<SchemaCatalog.Entry> entries,
+      List<SchemasById.Entry> entries,
       Optional<String> foreign,
       FieldForm fields) {
     // By text: one replica of _schemas may have lost a referenced schema that another still has.
-    Map<String, List<Decoded>> byText = new LinkedHashMap<>();
+    Map<String, List<DecodedField>> byText = new LinkedHashMap<>();
     List<String> reasons = new ArrayList<>();
     for (StoredSchema schema :
-        entries.stream().map(SchemaCatalog.Entry::schema).distinct().toList()) {
+        entries.stream().map(SchemasById.Entry::schema).distinct().toList()) {
       try {
-        Decoded decoded = with(schema, envelope, fields);
+        DecodedField decoded = with(schema, envelope, fields);
         byText.computeIfAbsent(schema.text(), any -> new ArrayList<>()).add(decoded);
       } catch (UndecodableException e) {
         reasons.add(e.getMessage());
       }
     }
-    List<Decoded> results = new ArrayList<>();
-    for (List<Decoded> alike : byText.values()) {
-      List<Decoded> whole = alike.stream().filter(each -> each.note().isEmpty()).toList();
+    List<DecodedField> results = new ArrayList<>();
+    for (List<DecodedField> alike : byText.values()) {
+      List<DecodedField> whole = alike.stream().filter(each -> each.note().isEmpty()).toList();
       results.addAll(whole.isEmpty() ? alike : whole);
     }
-    if (results.stream().map(Decoded::json).distinct().count() > 1) {
-      return Decoded.refused(
+    if (results.stream().map(DecodedField::json).distinct().count() > 1) {
+      return DecodedField.refused(
           "several schemas have " + envelope.id() + "; give the right one with --schemas");
     }
     return results.isEmpty()
-        ? Decoded.refused(
+        ? DecodedField.refused(
             "with "
                 + envelope.id()
                 + foreign.map(" of the subject "::concat).orElse("")
@@ -142,7 +142,7 @@ final class SchemaDecoder {
         : results.get(0);
   }
 
-  private Decoded with(StoredSchema schema, Envelope envelope, FieldForm fields)
+  private DecodedField with(StoredSchema schema, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     return switch (schema.type()) {
       case StoredSchema.AVRO -> avro(schema, envelope, fields);
@@ -153,14 +153,14 @@ final class SchemaDecoder {
   }
 
   /** Apicurio can write Avro's JSON encoding, and says so only where it writes headers. */
-  private Decoded avro(StoredSchema schema, Envelope envelope, FieldForm fields)
+  private DecodedField avro(StoredSchema schema, Envelope envelope, FieldForm fields)
       throws UndecodableException {
     if (envelope.isJsonText()) {
       return anyJson(envelope);
     }
     try {
-      return Decoded.of(
-              Decoded.Format.AVRO,
+      return DecodedField.of(
+              DecodedField.Format.AVRO,
               AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios(), fields),
               "Avro, " + envelope.id())
           .ofType(avro().recordName(schema));
@@ -169,26 +169,26 @@ final class SchemaDecoder {
     }
   }
 
-  private static Decoded anyJson(Envelope envelope) throws UndecodableException {
+  private static DecodedField anyJson(Envelope envelope) throws UndecodableException {
     return json(envelope).orElseThrow(() -> new UndecodableException("it is not valid JSON"));
   }
 
-  private static Optional<Decoded> objectOrArray(Envelope envelope) {
+  private static Optional<DecodedField> objectOrArray(Envelope envelope) {
     ByteBuffer payload = envelope.payload();
     return payload.hasRemaining() && "{[ \t\r\n".indexOf(payload.get(0)) >= 0
         ? json(envelope).filter(found -> "{[".indexOf(found.json().orElseThrow().charAt(0)) >= 0)
         : Optional.empty();
   }
 
-  private static Optional<Decoded> json(Envelope envelope) {
+  private static Optional<DecodedField> json(Envelope envelope) {
     return JsonOutput.utf8(envelope.payload())
         .flatMap(JsonOutput::compact)
-        .map(json -> Decoded.of(Decoded.Format.JSON, json, "JSON, " + envelope.id()));
+        .map(json -> DecodedField.of(DecodedField.Format.JSON, json, "JSON, " + envelope.id()));
   }
 
   /** Every result that rests on a guess says so. */
-  private Decoded unknown(Envelope envelope, Request request) {
-    Optional<Decoded> json = objectOrArray(envelope);
+  private DecodedField unknown(Envelope envelope, Request request) {
+    Optional<DecodedField> json = objectOrArray(envelope);
     if (json.isPresent()) {
       return json.get();
     }
@@ -197,9 +197,9 @@ final class SchemaDecoder {
           request, () -> protobuf().unregistered(request.typeName(), envelope, request.fields()));
     }
     String reason = envelope.id() + " is unknown";
-    Map<String, Decoded> fitting = fitting(envelope, request.fields());
-    if (fitting.values().stream().map(Decoded::json).distinct().count() == 1) {
-      Map.Entry<String, Decoded> only = fitting.entrySet().iterator().next();
+    Map<String, DecodedField> fitting = fitting(envelope, request.fields());
+    if (fitting.values().stream().map(DecodedField::json).distinct().count() == 1) {
+      Map.Entry<String, DecodedField> only = fitting.entrySet().iterator().next();
       given.noteUse();
       return only.getValue()
           .noting(
@@ -209,12 +209,12 @@ final class SchemaDecoder {
                   + envelope.asLong().map(it -> ", or the 64-bit number " + it).orElse(""));
     }
     if (envelope.mayBeOtherData()) {
-      return Decoded.NOTHING;
+      return DecodedField.NOTHING;
     }
     adviseOnUnknown(envelope);
     reason += fitting.isEmpty() ? "" : ", and " + fitting.size() + " of the given schemas fit";
     try {
-      Decoded numbered = protobuf().unregistered(Optional.empty(), envelope, request.fields());
+      DecodedField numbered = protobuf().unregistered(Optional.empty(), envelope, request.fields());
       boolean mayBeProtobuf = !envelope.isApicurios() || envelope.messageName().isPresent();
       if (mayBeProtobuf && !numbered.json().orElseThrow().equals("{}")) {
         return numbered.noting(reason + "; guessed Protobuf");
@@ -222,31 +222,31 @@ final class SchemaDecoder {
     } catch (UndecodableException e) {
       // It is not Protobuf.
     }
-    return Decoded.refused(reason);
+    return DecodedField.refused(reason);
   }
 
   /** A message without a schema id, whose type the user has named. */
-  Decoded plain(ByteBuffer data, Request request) {
+  DecodedField plain(ByteBuffer data, Request request) {
     return named(
         request, () -> protobuf().plain(request.typeName().orElseThrow(), data, request.fields()));
   }
 
   private interface Decoding {
-    Decoded run() throws UndecodableException;
+    DecodedField run() throws UndecodableException;
   }
 
-  private Decoded named(Request request, Decoding decoding) {
+  private DecodedField named(Request request, Decoding decoding) {
     given.noteUse();
     try {
       return decoding.run();
     } catch (UndecodableException e) {
-      return Decoded.refused("as " + request.typeName().orElseThrow() + ", " + e.getMessage());
+      return DecodedField.refused("as " + request.typeName().orElseThrow() + ", " + e.getMessage());
     }
   }
 
   /** The record as each given Avro file and message type that it fits, by their names. */
-  private Map<String, Decoded> fitting(Envelope envelope, FieldForm fields) {
-    Map<String, Decoded> found = new LinkedHashMap<>();
+  private Map<String, DecodedField> fitting(Envelope envelope, FieldForm fields) {
+    Map<String, DecodedField> found = new LinkedHashMap<>();
     for (Map.Entry<String, StoredSchema> file :
         given.catalog().files(StoredSchema.AVRO).entrySet()) {
       try {

@@ -25,17 +25,17 @@ final class SchemaTopic implements InspectionListener {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  private final SchemaCatalog catalog;
+  private final SchemasById catalog;
   private final Set<String> problems = new LinkedHashSet<>();
   private Path replica;
 
-  private SchemaTopic(SchemaCatalog catalog) {
+  private SchemaTopic(SchemasById catalog) {
     this.catalog = catalog;
   }
 
   /** Adds the schemas of partition directories or segments, and reports what it cannot read. */
-  static SchemaCatalog read(
-      EvidenceView view, List<Path> places, SchemaCatalog catalog, Consumer<String> warnings) {
+  static SchemasById read(
+      EvidenceView view, List<Path> places, SchemasById catalog, Consumer<String> warnings) {
     SchemaTopic topic = new SchemaTopic(catalog);
     Inspection.run(
         view,

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
@@ -48,7 +48,7 @@ public final class Causes {
               Fact.RETENTION_WAS_STATED, "delete.retention.ms was never lower than --config says"));
 
   private final List<PlacedFinding> findings;
-  private final List<Cause> causes = new ArrayList<>();
+  private final List<CauseParagraph> causes = new ArrayList<>();
 
   private final Optional<IncidentAccount> account;
   private final Room room;
@@ -102,13 +102,13 @@ public final class Causes {
         .map(MarkersLostOnAll::new)
         .ifPresent(causes::add);
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
-    causes.sort(Comparator.comparingInt(Cause::gravity));
+    causes.sort(Comparator.comparingInt(CauseParagraph::gravity));
     account = mayHaveAccount ? IncidentAccount.of(causes, room) : Optional.empty();
   }
 
   /** Whether there is more to say than infos do. */
   public boolean hasErrorsOrWarnings() {
-    return !causes.isEmpty() && causes.get(0).urgency() != Cause.Urgency.INFO;
+    return !causes.isEmpty() && causes.get(0).urgency() != CauseParagraph.Urgency.INFO;
   }
 
   /**
@@ -119,7 +119,7 @@ public final class Causes {
     return Stream.concat(
                 causes.stream().limit(1),
                 causes.stream()
-                    .filter(cause -> cause.urgency() == Cause.Urgency.AFFECTS_CONSUMERS_NOW)
+                    .filter(cause -> cause.urgency() == CauseParagraph.Urgency.AFFECTS_CONSUMERS_NOW)
                     .limit(1))
             .distinct()
             .map(this::consequenceOf)
@@ -127,7 +127,7 @@ public final class Causes {
         + Timeouts.ofFindings(findings);
   }
 
-  private String consequenceOf(Cause cause) {
+  private String consequenceOf(CauseParagraph cause) {
     Map<String, Present> onAll =
         causes.stream()
             .filter(MarkersLostOnAll.class::isInstance)
@@ -155,9 +155,9 @@ public final class Causes {
     return PlacedFinding.partitions(findings).size() == 1;
   }
 
-  /** The {@link Cause#gravity} of the gravest error or open question; empty if there is none. */
+  /** The {@link CauseParagraph#gravity} of the gravest error or open question; empty if there is none. */
   public OptionalInt gravity() {
-    return causes.stream().filter(Causes::isGrave).mapToInt(Cause::gravity).findFirst();
+    return causes.stream().filter(Causes::isGrave).mapToInt(CauseParagraph::gravity).findFirst();
   }
 
   public List<PlacedFinding> findings() {
@@ -180,7 +180,7 @@ public final class Causes {
 
   /** The findings of each cause, the most urgent cause first. */
   public List<List<PlacedFinding>> findingsByCause() {
-    return causes.stream().map(Cause::findings).toList();
+    return causes.stream().map(CauseParagraph::findings).toList();
   }
 
   /** The finding that is told first. */
@@ -197,7 +197,7 @@ public final class Causes {
   public List<Paragraph> paragraphs(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
     account.ifPresent(own -> paragraphs.add(own.paragraph(namesPartitions, room, false)));
-    for (Cause cause : told()) {
+    for (CauseParagraph cause : told()) {
       paragraphs.add(
           paragraphOf(cause, namesPartitions, isConsequenceTold && paragraphs.isEmpty()));
     }
@@ -224,13 +224,13 @@ public final class Causes {
   public List<Paragraph> paragraphsBelowRows(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
     account.ifPresent(own -> paragraphs.add(own.paragraph(namesPartitions, room, true)));
-    List<Cause> left = told();
+    List<CauseParagraph> left = told();
     while (!left.isEmpty()) {
-      Cause cause = left.remove(0);
+      CauseParagraph cause = left.remove(0);
       boolean isFirst = isConsequenceTold && paragraphs.isEmpty();
       if (cause instanceof MissedRecords missed) {
         List<MissedRecords> alike = new ArrayList<>(List.of(missed));
-        for (Cause other : left) {
+        for (CauseParagraph other : left) {
           if (other instanceof MissedRecords next && missed.isWrongLike(next)) {
             alike.add(next);
           }
@@ -246,7 +246,7 @@ public final class Causes {
     return paragraphs;
   }
 
-  private Paragraph paragraphOf(Cause cause, boolean namesPartitions, boolean isFirst) {
+  private Paragraph paragraphOf(CauseParagraph cause, boolean namesPartitions, boolean isFirst) {
     return room.isTight()
         ? cause.shortParagraph(namesPartitions, isFirst)
         : cause.paragraph(namesPartitions, isFirst);
@@ -261,7 +261,7 @@ public final class Causes {
     return account.filter(IncidentAccount::sumsUpPartitions).isPresent();
   }
 
-  private boolean isInAccount(Cause cause) {
+  private boolean isInAccount(CauseParagraph cause) {
     return account.isPresent() && IncidentAccount.takes(cause);
   }
 
@@ -279,15 +279,15 @@ public final class Causes {
     return told().size() + (account.isPresent() ? 1 : 0);
   }
 
-  private List<Cause> told() {
-    List<Cause> told = new ArrayList<>();
-    for (Cause cause : causes) {
+  private List<CauseParagraph> told() {
+    List<CauseParagraph> told = new ArrayList<>();
+    for (CauseParagraph cause : causes) {
       if (isInAccount(cause)) {
         continue;
       }
       if (isGrave(cause)
           ? told.size() < mostGrave()
-          : cause.urgency() == Cause.Urgency.WARNING
+          : cause.urgency() == CauseParagraph.Urgency.WARNING
               && account.isEmpty()
               && told.size() < MOST_WARNINGS
               && !(isGrave(causes.get(0)) && (isEffectOfError(cause) || room.isTight()))) {
@@ -303,12 +303,12 @@ public final class Causes {
 
   /** Names the findings that have no paragraph; empty if all have one. */
   public Optional<String> rest() {
-    List<Cause> told = told();
-    List<Cause> unnamed = unnamedWarnings(told);
+    List<CauseParagraph> told = told();
+    List<CauseParagraph> unnamed = unnamedWarnings(told);
     List<PlacedFinding> rest =
         causes.stream()
             .filter(cause -> !told.contains(cause) && !isInAccount(cause))
-            .filter(cause -> !room.isTight() || cause.urgency() != Cause.Urgency.INFO)
+            .filter(cause -> !room.isTight() || cause.urgency() != CauseParagraph.Urgency.INFO)
             .filter(cause -> !unnamed.contains(cause))
             .flatMap(cause -> cause.findings().stream())
             .toList();
@@ -348,12 +348,12 @@ public final class Causes {
    * Beside errors, a tight screen has one number for many kinds of warning. An unclean election
    * keeps its name, because records may be lost.
    */
-  private List<Cause> unnamedWarnings(List<Cause> told) {
-    List<Cause> minor =
+  private List<CauseParagraph> unnamedWarnings(List<CauseParagraph> told) {
+    List<CauseParagraph> minor =
         causes.stream()
             .filter(
                 cause ->
-                    cause.urgency() == Cause.Urgency.WARNING
+                    cause.urgency() == CauseParagraph.Urgency.WARNING
                         && !told.contains(cause)
                         && !isInAccount(cause))
             .filter(
@@ -362,11 +362,11 @@ public final class Causes {
     return room.isTight() && minor.size() >= MOST_WARNINGS && errors() > 0 ? minor : List.of();
   }
 
-  private static boolean isGrave(Cause cause) {
-    return cause.urgency().compareTo(Cause.Urgency.WARNING) < 0;
+  private static boolean isGrave(CauseParagraph cause) {
+    return cause.urgency().compareTo(CauseParagraph.Urgency.WARNING) < 0;
   }
 
-  private static boolean isEffectOfError(Cause cause) {
+  private static boolean isEffectOfError(CauseParagraph cause) {
     return cause.findings().get(0).finding().kind() == FindingKind.SPLIT_TRANSACTION;
   }
 
@@ -653,7 +653,7 @@ public final class Causes {
         .filter(
             cause ->
                 isGrave(cause)
-                    || (!isGrave(causes.get(0)) && cause.urgency() == Cause.Urgency.WARNING))
+                    || (!isGrave(causes.get(0)) && cause.urgency() == CauseParagraph.Urgency.WARNING))
         .flatMap(cause -> cause.findings().stream())
         .map(placed -> placed.finding().kind().id())
         .distinct()

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -27,7 +27,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Findings of one kind, told by the first few. */
-final class FindingsOfKind implements Cause {
+final class FindingsOfKind implements CauseParagraph {
   private static final String SEGMENTS_ARE_MISSING =
       "Segments are missing: either the copy is incomplete, or the broker has lost them.";
 

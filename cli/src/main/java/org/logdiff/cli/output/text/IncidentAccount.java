@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
 import org.logdiff.analysis.diagnosis.assess.DifferingValues;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -39,7 +39,7 @@ public final class IncidentAccount {
     cause = new IncidentCause(partitions, this::subject);
   }
 
-  static Optional<IncidentAccount> of(List<Cause> causes, Room room) {
+  static Optional<IncidentAccount> of(List<CauseParagraph> causes, Room room) {
     Map<Assessment, List<PlacedFinding>> taken =
         causes.stream()
             .filter(IncidentAccount::takes)
@@ -64,9 +64,9 @@ public final class IncidentAccount {
         : Optional.empty();
   }
 
-  static boolean takes(Cause cause) {
+  static boolean takes(CauseParagraph cause) {
     return cause instanceof MissedRecords
-        ? cause.urgency() != Cause.Urgency.WARNING
+        ? cause.urgency() != CauseParagraph.Urgency.WARNING
         : cause.findings().get(0).finding().kind() == FindingKind.DISPUTED_VALUE;
   }
 

@@ -9,7 +9,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.WellFormedText;
@@ -93,7 +93,7 @@ public final class KeyLine {
     return disclosure.salt().isPresent() ? name : printable.quoted(name);
   }
 
-  private Decoded decode(KeyEvidence evidence, String topic, List<Exhibit> exhibits) {
+  private DecodedField decode(KeyEvidence evidence, String topic, List<Exhibit> exhibits) {
     Bytes key = evidence.bytes();
     if (disclosure.shows(key)) {
       for (Exhibit exhibit : exhibits) {
@@ -108,23 +108,23 @@ public final class KeyLine {
     return decodeWithHeaders(evidence, topic, List.of());
   }
 
-  private Decoded decodeWithHeaders(KeyEvidence key, String topic, List<RecordHeader> headers) {
+  private DecodedField decodeWithHeaders(KeyEvidence key, String topic, List<RecordHeader> headers) {
     return key.decoded() == null && disclosure.shows(key.bytes())
         ? disclosure.decoder().decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
-        : Decoded.NOTHING;
+        : DecodedField.NOTHING;
   }
 
   public String of(KeyEvidence key) {
     return of(key, List.of());
   }
 
-  private String of(KeyEvidence key, Decoded bySchema) {
+  private String of(KeyEvidence key, DecodedField bySchema) {
     boolean isShown = disclosure.shows(key.bytes());
     if (key.decoded() == null) {
       return of(key.bytes(), bySchema);
     }
     String decoded = disclosure.decoded(key, printable::quoted);
-    return isShown ? decoded : decoded + " (" + of(key.bytes(), Decoded.NOTHING) + ")";
+    return isShown ? decoded : decoded + " (" + of(key.bytes(), DecodedField.NOTHING) + ")";
   }
 
   /** Of a key in a partition such as {@code foo-0}; that of an internal topic is decoded. */
@@ -176,7 +176,7 @@ public final class KeyLine {
   }
 
   /** Names the schema, because two keys that differ only in their schema id are different keys. */
-  private String of(Bytes bytes, Decoded decoded) {
+  private String of(Bytes bytes, DecodedField decoded) {
     String size = Phrases.count(bytes.length(), "byte", "bytes");
     if (!disclosure.shows(bytes)) {
       return size + ", " + disclosure.lineDigest(bytes) + "...";
@@ -193,7 +193,7 @@ public final class KeyLine {
         + ")";
   }
 
-  private String content(Bytes bytes, Decoded decoded) {
+  private String content(Bytes bytes, DecodedField decoded) {
     return decoded
         .json()
         .map(printable::text)

@@ -15,7 +15,7 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The markers that all replicas have lost in a change of leader. */
-record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
+record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph {
   private static final int SHOWN = 3;
 
   MarkersLostOnAll {

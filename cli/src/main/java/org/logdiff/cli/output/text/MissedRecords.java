@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -33,7 +33,7 @@ import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The tombstones and transaction markers that one broker missed, or is about to miss. */
-final class MissedRecords implements Cause {
+final class MissedRecords implements CauseParagraph {
   private static final String ANY_MARKER_NAME = "transaction marker";
 
   private static final int SYMPTOMS_SHOWN = 3;
@@ -121,7 +121,7 @@ final class MissedRecords implements Cause {
    * Sentences about the other wrong brokers, each with a space before it, for a first line that
    * would otherwise name this broker as the only one.
    */
-  String otherBrokers(List<Cause> causes) {
+  String otherBrokers(List<CauseParagraph> causes) {
     if (consequence("").equals(consequence())) {
       return ""; // it names no broker
     }
@@ -505,7 +505,7 @@ final class MissedRecords implements Cause {
             + " was out of the ISR"
             + outages.map(times -> " " + times).orElse("");
     return findings.stream()
-            .anyMatch(placed -> placed.finding().detail().has(Detail.Fact.MAY_BE_COPIED))
+            .anyMatch(placed -> placed.finding().detail().has(FindingDetail.Fact.MAY_BE_COPIED))
         ? (isOnlyProbable ? "If so, either the leader" : "Either the leader")
             + missed
             + ", or "

@@ -3,7 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.Shell;
+import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 
 /**
@@ -17,7 +17,7 @@ record NextCommand(String tip, Command command) {
   /** Empty if no other command knows more. */
   static Optional<NextCommand> after(PlacedFinding gravest) {
     List<String> partition =
-        gravest.partition() == null ? List.of() : List.of("-p " + Shell.word(gravest.partition()));
+        gravest.partition() == null ? List.of() : List.of("-p " + PosixShell.word(gravest.partition()));
     return Optional.ofNullable(
         switch (KindTable.of(gravest.finding()).followUp()) {
           case KEYS -> of(KEYS + "This traces one:", "key KEY", List.of());

@@ -3,8 +3,8 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 
 /** What was not examined: silence never reads as health. */
 public final class NotExaminedSection {
@@ -46,8 +46,8 @@ public final class NotExaminedSection {
   }
 
   /** As much as was asked for. */
-  public void render(List<NotExamined> gaps, Detail detail) throws IOException {
-    if (detail == Detail.VERBOSE) {
+  public void render(List<NotExamined> gaps, TextLength detail) throws IOException {
+    if (detail == TextLength.VERBOSE) {
       render(gaps);
     } else {
       page.blank();
@@ -60,14 +60,14 @@ public final class NotExaminedSection {
    *
    * @param room lines for what does not affect the verdict
    */
-  public void render(NotExaminedLines gaps, Detail detail, int room) throws IOException {
+  public void render(NotExaminedLines gaps, TextLength detail, int room) throws IOException {
     if (!renderWhatFits(gaps, detail, room)) {
       page.paragraph(2, gaps.othersInShort());
     }
   }
 
   /** The same without a word of what has no room. Returns whether all had room. */
-  boolean renderWhatFits(NotExaminedLines gaps, Detail detail, int room) throws IOException {
+  boolean renderWhatFits(NotExaminedLines gaps, TextLength detail, int room) throws IOException {
     List<String> open = gaps.open();
     if (!open.isEmpty()) {
       page.heading(2, Style.WARNING, "Not examined, so " + consequence + ":");
@@ -81,10 +81,10 @@ public final class NotExaminedSection {
     if (open.size() > shown) {
       page.item(2, "- ", "and " + (open.size() - shown) + " more: see --verbose");
     }
-    for (String line : detail == Detail.QUIET ? List.<String>of() : gaps.leftOut()) {
+    for (String line : detail == TextLength.QUIET ? List.<String>of() : gaps.leftOut()) {
       page.paragraph(2, line);
     }
-    if (detail == Detail.QUIET || gaps.others().isEmpty()) {
+    if (detail == TextLength.QUIET || gaps.others().isEmpty()) {
       return true;
     }
     boolean fits = gaps.others().stream().mapToInt(line -> page.lines(2, line)).sum() <= room;

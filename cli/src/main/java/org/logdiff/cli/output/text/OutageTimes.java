@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TimelineEntry;

@@ -16,8 +16,8 @@ import org.logdiff.analysis.advice.plan.words.PlanPath;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.advice.plan.words.QuestionWords;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 
 /**
  * What to do: a line for each step, or its checks and commands. Only --verbose has the
@@ -42,21 +42,21 @@ public final class PlanSection {
   }
 
   /** Nothing if there is nothing to do. */
-  public void render(Plan plan, Detail detail) throws IOException {
+  public void render(Plan plan, TextLength detail) throws IOException {
     render(plan, lines(plan, detail), detail, Room.AMPLE);
   }
 
   /** The same for only so many of the steps. */
-  public void renderFirst(int count, Plan plan, Detail detail) throws IOException {
+  public void renderFirst(int count, Plan plan, TextLength detail) throws IOException {
     render(plan, lines(plan.steps().subList(0, count), detail), detail, Room.AMPLE);
   }
 
   /** The titles of the steps that are printed. */
-  public static List<PlanOutline.Line> lines(Plan plan, Detail detail) {
+  public static List<PlanOutline.Line> lines(Plan plan, TextLength detail) {
     return lines(plan.steps(), detail);
   }
 
-  private static List<PlanOutline.Line> lines(List<Plan.Step> steps, Detail detail) {
+  private static List<PlanOutline.Line> lines(List<Plan.Step> steps, TextLength detail) {
     return switch (detail) {
       case QUIET -> List.of();
       case SUMMARY -> PlanOutline.of(onScreen(steps));
@@ -64,9 +64,9 @@ public final class PlanSection {
     };
   }
 
-  void render(Plan plan, List<PlanOutline.Line> lines, Detail detail, Room room)
+  void render(Plan plan, List<PlanOutline.Line> lines, TextLength detail, Room room)
       throws IOException {
-    boolean isFull = detail != Detail.SUMMARY;
+    boolean isFull = detail != TextLength.SUMMARY;
     if (lines.isEmpty()) {
       return;
     }
@@ -94,18 +94,18 @@ public final class PlanSection {
       pauseInForce(plan, room);
     }
     contingencies(contingencies);
-    if (detail == Detail.VERBOSE) {
+    if (detail == TextLength.VERBOSE) {
       alternatives(lines);
     }
     page.blank();
   }
 
-  private void preface(Plan plan, Detail detail, boolean hasContingencies) throws IOException {
+  private void preface(Plan plan, TextLength detail, boolean hasContingencies) throws IOException {
     if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
       page.paragraph(INDENT, "The comparison's --plan-script FILE writes these steps as a script.");
     }
     List<Advice> printed =
-        (detail == Detail.VERBOSE ? plan.actionsAndAlternatives() : plan.actions())
+        (detail == TextLength.VERBOSE ? plan.actionsAndAlternatives() : plan.actions())
             .stream().map(PlanWords::of).toList();
     variables(PlanWords.variables(printed));
     lists(printed);
@@ -114,8 +114,8 @@ public final class PlanSection {
     }
   }
 
-  private void step(PlanOutline.Line line, Detail detail) throws IOException {
-    boolean isFull = detail != Detail.SUMMARY;
+  private void step(PlanOutline.Line line, TextLength detail) throws IOException {
+    boolean isFull = detail != TextLength.SUMMARY;
     Action first = line.step().actions().get(0);
     String lead = line.number() + ". ";
     int indent = INDENT + lead.length();
@@ -238,12 +238,12 @@ public final class PlanSection {
     }
   }
 
-  private void mainPath(Plan.Step step, Detail detail, int indent) throws IOException {
+  private void mainPath(Plan.Step step, TextLength detail, int indent) throws IOException {
     Optional<String> otherWays = PlanPath.otherWays(step);
     if (otherWays.isPresent()) {
       page.paragraph(
           indent,
-          (detail == Detail.VERBOSE
+          (detail == TextLength.VERBOSE
                   ? "See \"" + OTHER_WAYS + "\" below to "
                   : "--verbose shows how to ")
               + otherWays.get()

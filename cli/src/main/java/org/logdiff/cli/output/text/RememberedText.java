@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Gap;
 import org.logdiff.live.state.Recheck;
@@ -21,7 +21,7 @@ import org.logdiff.live.state.Symptoms;
  *
  * @param showsNames false for a redacted report, which gets only the numbers
  */
-public record RememberedText(Page page, Detail detail, boolean showsNames) {
+public record RememberedText(Page page, TextLength detail, boolean showsNames) {
   /** How a finding ends whose broker is no longer assigned. */
   public static final String IF_LEFT_ON_BROKER =
       "A broker that was down during a reassignment keeps its old log, and uses that log if it is assigned again. On KRaft, start the broker before you assign the partition to it: the broker then gives up the log. On ZooKeeper, start the broker, assign the partition to it as the last replica, and repair the replica as the comparison says. If the broker's disks are gone for good, put the fingerprint into the file of --known.";
@@ -129,7 +129,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
         2,
         all.get(0).stored().severity() == Severity.ERROR ? Style.BAD : Style.WARNING,
         "Found by earlier runs, and not proven to be repaired:");
-    int most = detail == Detail.VERBOSE ? all.size() : Math.min(MOST_FINDINGS, all.size());
+    int most = detail == TextLength.VERBOSE ? all.size() : Math.min(MOST_FINDINGS, all.size());
     for (Remembered each : all.subList(0, most)) {
       page.item(2, "- ", line(each, showsNames));
     }

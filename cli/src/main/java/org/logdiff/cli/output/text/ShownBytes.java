@@ -2,7 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.Optional;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.key.KeyDigest;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
@@ -42,7 +42,7 @@ public final class ShownBytes {
   }
 
   /** As JSON if it was decoded, and otherwise in quotes; the decoder's note follows. */
-  public String shown(Bytes bytes, Decoded decoded) {
+  public String shown(Bytes bytes, DecodedField decoded) {
     return decoded
             .translation()
             .map(this::message)
@@ -52,7 +52,7 @@ public final class ShownBytes {
   }
 
   /** The same, followed by the format and the schema. */
-  public String shownWithSource(Bytes bytes, Decoded decoded) {
+  public String shownWithSource(Bytes bytes, DecodedField decoded) {
     return shown(bytes, decoded)
         + decoded.source().map(source -> " (" + printable.text(source) + ")").orElse("");
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.words.PlanOutline;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Prints a summary: what is wrong, a picture, the plan, what was left out, and how sure. */
@@ -32,14 +32,14 @@ public final class SummaryText {
   private static final int MOST_FAILURES = 3;
 
   private final Page page;
-  private final Detail detail;
+  private final TextLength detail;
   private final AskedKeyLines askedKeys;
 
-  public SummaryText(Page page, Detail detail) {
+  public SummaryText(Page page, TextLength detail) {
     this(page, detail, AskedKeyLines.NONE);
   }
 
-  public SummaryText(Page page, Detail detail, AskedKeyLines askedKeys) {
+  public SummaryText(Page page, TextLength detail, AskedKeyLines askedKeys) {
     this.askedKeys = askedKeys;
     this.page = page;
     this.detail = detail;
@@ -49,7 +49,7 @@ public final class SummaryText {
   public void render(Summary summary, Plan plan) throws IOException {
     head(summary);
     new PlanSection(page, askedKeys).render(plan, detail);
-    if (detail != Detail.VERBOSE) {
+    if (detail != TextLength.VERBOSE) {
       foot(summary, room(summary));
     }
   }
@@ -69,22 +69,22 @@ public final class SummaryText {
    */
   public void belowRows(Summary summary, Plan plan, List<PlanOutline.Line> steps, String tip)
       throws IOException {
-    if (detail != Detail.QUIET) {
+    if (detail != TextLength.QUIET) {
       paragraphs(summary, !summary.causes().room().isTight());
     }
-    if (detail == Detail.VERBOSE) {
+    if (detail == TextLength.VERBOSE) {
       return;
     }
     Causes causes = summary.causes();
     if ((causes.account().isPresent() || (causes.room() != Room.AMPLE && causes.errors() > 0))
-        && detail != Detail.QUIET) {
+        && detail != TextLength.QUIET) {
       new PlanSection(page, askedKeys).render(plan, steps, detail, causes.room());
       shortFoot(summary, tip);
       return;
     }
     Optional<PlacedFinding> pictured =
         causes.gravest().filter(gravest -> !gravest.isLoss() && !gravest.isAskedAbout());
-    if (detail != Detail.QUIET && causes.room() == Room.AMPLE && pictured.isPresent()) {
+    if (detail != TextLength.QUIET && causes.room() == Room.AMPLE && pictured.isPresent()) {
       new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
     }
     new PlanSection(page, askedKeys).render(plan, steps, detail, causes.room());
@@ -130,7 +130,7 @@ public final class SummaryText {
       failures(unlistedFailures(summary));
       new NotExaminedSection(page, causes.room())
           .renderWhatFits(
-              summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
+              summary.notExamined(), detail, detail == TextLength.PLAN ? Integer.MAX_VALUE : 0);
     }
     String rest = causes.rest().map(words -> words + " ").orElse("");
     if (causes.room() != Room.AMPLE) {
@@ -158,7 +158,7 @@ public final class SummaryText {
   /** What comes before the plan. */
   public void head(Summary summary) throws IOException {
     verdict(summary);
-    if (detail != Detail.QUIET) {
+    if (detail != TextLength.QUIET) {
       paragraphs(summary, true);
     }
   }
@@ -166,7 +166,7 @@ public final class SummaryText {
   /** The first lines. */
   public void verdict(Summary summary) throws IOException {
     page.heading(0, summary.style(), summary.verdict());
-    if (detail != Detail.QUIET && !summary.coverage().isEmpty()) {
+    if (detail != TextLength.QUIET && !summary.coverage().isEmpty()) {
       page.paragraph(2, String.join(" ", summary.coverage()));
     }
   }
@@ -205,7 +205,7 @@ public final class SummaryText {
 
   /** Prints what was left out. Returns whether tips should follow. */
   private boolean limits(Summary summary, int room, boolean isTerse) throws IOException {
-    boolean hasTips = summary.causes().hasErrorsOrWarnings() && detail != Detail.QUIET;
+    boolean hasTips = summary.causes().hasErrorsOrWarnings() && detail != TextLength.QUIET;
     if (hasTips) {
       page.blank();
     }
@@ -229,7 +229,7 @@ public final class SummaryText {
   /** The findings without a paragraph, and what was not done or not examined. */
   private void unfinished(Summary summary, int room, boolean isTerse) throws IOException {
     Optional<String> rest = summary.causes().rest();
-    if (rest.isPresent() && detail != Detail.QUIET) {
+    if (rest.isPresent() && detail != TextLength.QUIET) {
       page.paragraph(2, rest.get());
     }
     failures(unlistedFailures(summary));
@@ -250,7 +250,7 @@ public final class SummaryText {
 
   /** They have gone to standard error too, but a stored report must not lack them. */
   public void failures(List<String> failures) throws IOException {
-    int most = detail == Detail.VERBOSE ? failures.size() : MOST_FAILURES;
+    int most = detail == TextLength.VERBOSE ? failures.size() : MOST_FAILURES;
     for (String failure : failures.stream().limit(most).toList()) {
       page.heading(2, Style.BAD, "Not done: " + failure);
     }

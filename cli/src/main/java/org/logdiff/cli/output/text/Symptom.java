@@ -3,7 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -97,7 +97,7 @@ public enum Symptom {
     if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
       return KEYS_BACK;
     }
-    if (finding.detail().has(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)) {
+    if (finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)) {
       return NONE_SEEN;
     }
     Symptom gravest =
@@ -110,10 +110,10 @@ public enum Symptom {
     }
     if (gravest == COMMITTED_HIDDEN
         && finding.replica() == null
-        && finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE)) {
+        && finding.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE)) {
       return COMMITTED_HIDDEN_EARLIER;
     }
-    return gravest == ABORTED_READ && finding.detail().has(Detail.Fact.ENDS_BELOW_LOG_START)
+    return gravest == ABORTED_READ && finding.detail().has(FindingDetail.Fact.ENDS_BELOW_LOG_START)
         ? ABORTED_READ_EARLIER
         : gravest;
   }

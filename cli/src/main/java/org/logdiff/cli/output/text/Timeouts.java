@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Timeout;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Timeout;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 
 /**
@@ -45,14 +45,14 @@ public final class Timeouts {
         byProducer.values(), findings.stream().map(each -> each.finding().detail()).toList());
   }
 
-  private static String sentence(Collection<Timeout> timeouts, List<Detail> details) {
+  private static String sentence(Collection<Timeout> timeouts, List<FindingDetail> details) {
     if (timeouts.isEmpty()) {
       return "";
     }
     return abort(
             timeouts,
             details.stream().anyMatch(each -> each.timeout() == null && each.mayTimeOut()))
-        + (details.stream().anyMatch(Detail::mayBeExposedByNextCommit)
+        + (details.stream().anyMatch(FindingDetail::mayBeExposedByNextCommit)
             ? " A commit exposes any older open records, even aborted ones."
             : "")
         + (details.stream().anyMatch(Timeouts::isCoordinatorBlocked)
@@ -60,9 +60,9 @@ public final class Timeouts {
             : "");
   }
 
-  private static boolean isCoordinatorBlocked(Detail detail) {
+  private static boolean isCoordinatorBlocked(FindingDetail detail) {
     return detail.waitsForCoordinator()
-        || (detail.timeout() != null && detail.has(Detail.Fact.COORDINATOR_MAY_BE_DOWN));
+        || (detail.timeout() != null && detail.has(FindingDetail.Fact.COORDINATOR_MAY_BE_DOWN));
   }
 
   private static String abort(Collection<Timeout> timeouts, boolean mayBeMore) {

@@ -33,9 +33,9 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.Reports;
-import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 
@@ -335,7 +335,7 @@ class TextRendererTest {
   void asciiOnlyWhereUnicodeIsNotUnderstood() throws IOException {
     StringBuilder text = new StringBuilder();
     new TextRenderer(
-            new Paint(false), new Printable(false), KeyDisclosure.of(true), Detail.VERBOSE, false)
+            new Paint(false), new Printable(false), KeyDisclosure.of(true), TextLength.VERBOSE, false)
         .render(
             Comparison.resultOf(
                 Reports.of(
@@ -364,7 +364,7 @@ class TextRendererTest {
   private static String render(ComparisonReport report, Paint paint, boolean showKeys)
       throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextRenderer(paint, new Printable(true), KeyDisclosure.of(showKeys), Detail.VERBOSE, false)
+    new TextRenderer(paint, new Printable(true), KeyDisclosure.of(showKeys), TextLength.VERBOSE, false)
         .render(Comparison.resultOf(report), text);
     String plain = text.toString().replaceAll("\u001b\\[[0-9;]*m", "");
     plain

@@ -84,11 +84,11 @@ class RecordDecoderTest {
     return record.get(part.name().toLowerCase(Locale.ROOT));
   }
 
-  private static Decoded decode(RecordDecoder decoder, JsonNode record, Part part) {
+  private static DecodedField decode(RecordDecoder decoder, JsonNode record, Part part) {
     return decode(decoder, record, part, Serialized.bytes(part(record, part)));
   }
 
-  private static Decoded decode(RecordDecoder decoder, JsonNode record, Part part, byte[] data) {
+  private static DecodedField decode(RecordDecoder decoder, JsonNode record, Part part, byte[] data) {
     return decoder.decode(
         part,
         record.get("topic").asText(),
@@ -102,7 +102,7 @@ class RecordDecoderTest {
   }
 
   /** A value of the topic foo. */
-  private static Decoded decode(RecordDecoder decoder, String hex) {
+  private static DecodedField decode(RecordDecoder decoder, String hex) {
     return decoder.decode(Part.VALUE, "foo", bytes(hex), List.of());
   }
 
@@ -114,14 +114,14 @@ class RecordDecoderTest {
     assertFalse(records.isEmpty());
     for (JsonNode record : records) {
       for (Part part : Part.values()) {
-        Decoded decoded = decode(decoder, record, part);
+        DecodedField decoded = decode(decoder, record, part);
         assertEquals(
             Optional.of(part(record, part).get(field).asText()), decoded.json(), decoded::toString);
       }
     }
   }
 
-  private static void assertRefused(String reason, Decoded decoded) {
+  private static void assertRefused(String reason, DecodedField decoded) {
     assertEquals(Optional.empty(), decoded.json());
     assertTrue(decoded.note().orElse("").contains(reason), decoded::toString);
   }
@@ -156,11 +156,11 @@ class RecordDecoderTest {
     assertEquals(json, decode(decoder(files), payment, Part.VALUE).json());
     Files.move(file, files.resolve("13-payment.proto"));
     assertEquals(
-        Decoded.of(Decoded.Format.PROTOBUF, json.get(), "Protobuf shop.Payment, schema id 13")
+        DecodedField.of(DecodedField.Format.PROTOBUF, json.get(), "Protobuf shop.Payment, schema id 13")
             .ofType(Optional.of("shop.Payment")),
         decode(decoder(files), payment, Part.VALUE));
     Files.delete(files.resolve("money.proto"));
-    Decoded partly = decode(decoder(files), payment, Part.VALUE);
+    DecodedField partly = decode(decoder(files), payment, Part.VALUE);
     assertTrue(partly.json().orElseThrow().contains("\"amount\":{\"1\":"), partly::toString);
     assertTrue(partly.note().orElseThrow().endsWith("imports money.proto, which is unknown"));
   }
@@ -182,7 +182,7 @@ class RecordDecoderTest {
           """)
   void theWholeLanguageOfProtoFilesIsRead(String text, String payload, String json)
       throws IOException {
-    Decoded decoded =
+    DecodedField decoded =
         decode(
             decoderOf(schema("foo-value", 1, text).put("schemaType", "PROTOBUF")),
             "00 00000001" + payload);
@@ -226,7 +226,7 @@ class RecordDecoderTest {
     int numbered = 0;
     for (String text : texts) {
       Path file = Files.writeString(files.resolve("13-self.proto"), text);
-      Decoded decoded = decode(decoder(file), payment, Part.VALUE);
+      DecodedField decoded = decode(decoder(file), payment, Part.VALUE);
       assertTrue(decoded.json().isPresent() || decoded.note().isPresent(), text);
       if (decoded.json().equals(Optional.of(payment.at("/value/numbered").asText()))) {
         numbered++;
@@ -254,7 +254,7 @@ class RecordDecoderTest {
               .map(pair -> new RecordHeader(Bytes.ofUtf8(pair[0]), Optional.of(bytes(pair[1]))))
               .toList();
       Part part = Part.valueOf(cells.get(1));
-      Decoded decoded = decoder.decode(part, "fruit", bytes(cells.get(3)), headers);
+      DecodedField decoded = decoder.decode(part, "fruit", bytes(cells.get(3)), headers);
       assertEquals(Optional.of(cells.get(2)), decoded.json(), line);
       assertEquals(Optional.empty(), decoded.note(), line);
       if (line.contains("42494e415259")) { // Avro's binary encoding, with the id in a header
@@ -278,7 +278,7 @@ class RecordDecoderTest {
                 \\"name\\":\\"R\\",\\"type\\":\\"record\\"}", "references": null, "subject": "foo-value", "version": 1}
                 """)));
     assertEquals(
-        Decoded.of(Decoded.Format.AVRO, "{\"a\":1}", "Avro, schema id 1").ofType(Optional.of("R")),
+        DecodedField.of(DecodedField.Format.AVRO, "{\"a\":1}", "Avro, schema id 1").ofType(Optional.of("R")),
         decode(decoder(), "00 00000001 02"));
   }
 
@@ -333,7 +333,7 @@ class RecordDecoderTest {
   void aSchemaOfAnotherTopicIsNotUsedWithoutANote(
       String subject, String topic, boolean isGiven, boolean isNoted) throws IOException {
     Path schemas = Serialized.writeSchemas(logDir, List.of(schema(subject, 1, "'int'")));
-    Decoded decoded =
+    DecodedField decoded =
         (isGiven ? decoder(schemas) : decoder())
             .decode(Part.VALUE, topic, bytes("000000000102"), List.of());
     assertEquals(Optional.of("1"), decoded.json());
@@ -490,7 +490,7 @@ class RecordDecoderTest {
     Files.writeString(files.resolve("notes.txt"), "");
     JsonNode order = Serialized.records("orders").get(0);
     assertEquals(
-        Decoded.of(Decoded.Format.AVRO, order.at("/value/json").asText(), "Avro, schema id 4")
+        DecodedField.of(DecodedField.Format.AVRO, order.at("/value/json").asText(), "Avro, schema id 4")
             .ofType(Optional.of("shop.Order")),
         decode(decoder(files), order, Part.VALUE));
     assertTrue(
@@ -501,7 +501,7 @@ class RecordDecoderTest {
   void aGuessSaysThatItIsOne() {
     RecordDecoder decoder = decoder(Serialized.FOLDER.resolve("schemas"), Serialized.DESCRIPTORS);
     for (JsonNode order : Serialized.records("orders")) {
-      Decoded decoded = decode(decoder, order, Part.VALUE);
+      DecodedField decoded = decode(decoder, order, Part.VALUE);
       assertEquals(Optional.of(order.at("/value/json").asText()), decoded.json());
       assertTrue(decoded.note().orElseThrow().endsWith("is unknown; guessed order.avsc"));
     }
@@ -509,7 +509,7 @@ class RecordDecoderTest {
     assertEquals(
         Optional.of("schema id 13 is unknown; guessed shop.Payment"),
         decode(decoder, payment, Part.VALUE).note());
-    Decoded numbered = decode(decoder(), payment, Part.VALUE);
+    DecodedField numbered = decode(decoder(), payment, Part.VALUE);
     assertEquals(Optional.of(payment.at("/value/numbered").asText()), numbered.json());
     assertEquals(Optional.of("schema id 13 is unknown; guessed Protobuf"), numbered.note());
   }
@@ -528,7 +528,7 @@ class RecordDecoderTest {
   void protobufWithoutASchemaIdNeedsItsTypeNamed() {
     JsonNode value = Serialized.records("payments").get(1).get("value");
     String hex = value.get("hex").asText();
-    assertEquals(Decoded.NOTHING, decode(decoder(Serialized.DESCRIPTORS), hex));
+    assertEquals(DecodedField.NOTHING, decode(decoder(Serialized.DESCRIPTORS), hex));
     RecordDecoder named =
         decoder(
             new MessageTypes(Optional.empty(), Optional.of("shop.Payment")),
@@ -560,7 +560,7 @@ class RecordDecoderTest {
             "0000000001312d00",
             "000000000000002a0000019b76daa87b",
             "00f1e2d3c4b5a69788")) {
-      assertEquals(Decoded.NOTHING, decode(decoder, hex), hex);
+      assertEquals(DecodedField.NOTHING, decode(decoder, hex), hex);
     }
     assertEquals(
         Optional.of("or the 64-bit number 25198593"), decode(decoder, "0000000001808001").note());
@@ -708,7 +708,7 @@ class RecordDecoderTest {
         refused++;
         continue;
       }
-      Decoded decoded = decode(decoder, payment, Part.VALUE);
+      DecodedField decoded = decode(decoder, payment, Part.VALUE);
       assertTrue(decoded.json().isPresent() || decoded.note().isPresent());
     }
     assertTrue(refused > 0 && refused < rounds);

@@ -140,7 +140,7 @@ final class AdviceBuilder {
             check
                 + " Unless that ends with exit status 0, follow its plan before you start the broker. "
                 + exception,
-            BrokerFiles.SIMULATE_START)
+            HostCommands.SIMULATE_START)
         .asking(Operation.Type.SIMULATE_START)
         .say(start)
         .asking(Operation.Type.START);

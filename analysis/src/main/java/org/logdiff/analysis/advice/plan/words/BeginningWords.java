@@ -117,7 +117,7 @@ record BeginningWords(Subject subject) {
             : ClusterWords.export(target))
         .and(
             "--offsets " + offsets.first() + ".." + offsets.last(),
-            "--out " + Shell.path(target.partition() + ".beginning.jsonl"));
+            "--out " + PosixShell.path(target.partition() + ".beginning.jsonl"));
   }
 
   Advice finishPurge() {

@@ -31,7 +31,7 @@ import org.logdiff.analysis.advice.plan.Nodes;
 import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -74,7 +74,7 @@ record ClusterWords(Subject subject) {
                       "Back up "
                           + subject.one("the directory", "the directories of all log dirs")
                           + " on each broker, before a stopped one starts. A current whole copy counts, but not a slim one.",
-                      BrokerFiles.copy(subject.directories()))
+                      HostCommands.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
                   .ifFails(
                       "If cp misses a file that the running broker has just removed, repeat the backup.")
@@ -223,13 +223,13 @@ record ClusterWords(Subject subject) {
             "Back up the running brokers' replicas. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
             fromCluster("logdiff collect --whole")
                 .andPartitions(subject.directories())
-                .and("--to " + BrokerFiles.newFolder("fetched")))
+                .and("--to " + HostCommands.newFolder("fetched")))
         .toUndo(new SaveWords(subject).putBackFromCopy())
         .build();
   }
 
   private static boolean isFoundForPlan(Finding finding) {
-    return finding.detail().has(Detail.Fact.FOUND_FOR_PLAN);
+    return finding.detail().has(FindingDetail.Fact.FOUND_FOR_PLAN);
   }
 
   private String alsoAtStake(List<Finding> findings) {
@@ -413,7 +413,7 @@ record ClusterWords(Subject subject) {
                                     .limit(1)
                                     .map(first -> "--offsets " + first + "..")
                                     .toList())
-                            .and("--out " + Shell.path(target.partition() + ".jsonl")))
+                            .and("--out " + PosixShell.path(target.partition() + ".jsonl")))
                 .toList())
         .say(
             subject.writingAgain(
@@ -426,16 +426,16 @@ record ClusterWords(Subject subject) {
 
   static Command export(Target target) {
     return Command.of(
-        "logdiff export " + BrokerFiles.LOG_DIR, "-p " + Shell.word(target.partition()));
+        "logdiff export " + HostCommands.LOG_DIR, "-p " + PosixShell.word(target.partition()));
   }
 
   /** collect fails if any replica is down, but keeps the replicas that it has fetched whole. */
   static Command exportFromCluster(String partition, int nodeId) {
-    return Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
+    return Command.of("copies=" + HostCommands.newFolder("fetched"), "&&")
         .and(fromCluster("logdiff collect --whole --no-coordinators").parts())
-        .and("-p " + Shell.word(partition), "--to \"$copies\"")
-        .and("|| test -d \"$copies\"/" + Shell.word("broker-" + nodeId + "/" + partition))
-        .and("&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + Shell.word(partition));
+        .and("-p " + PosixShell.word(partition), "--to \"$copies\"")
+        .and("|| test -d \"$copies\"/" + PosixShell.word("broker-" + nodeId + "/" + partition))
+        .and("&& logdiff export \"$copies\"/broker-" + nodeId, "-p " + PosixShell.word(partition));
   }
 
   private Advice catchUp() {
@@ -461,7 +461,7 @@ record ClusterWords(Subject subject) {
     return advice
         .say(
             "If it is stopped, simulate its start. If that is not safe, follow its plan first.",
-            BrokerFiles.SIMULATE_START_IN_CLUSTER)
+            HostCommands.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .say(
             deadline + "Start it if it is stopped, and wait until it is in the ISR.",
@@ -489,7 +489,7 @@ record ClusterWords(Subject subject) {
             .brokenAt("; ", "")
             .say(
                 "Simulate its start first. If that reports anything other than a loss that you have accepted above, follow its plan first.",
-                BrokerFiles.SIMULATE_START)
+                HostCommands.SIMULATE_START)
             .asking(SIMULATE_START);
     if (!subject.has(ELECT_ONLY_REPLICA)) {
       advice

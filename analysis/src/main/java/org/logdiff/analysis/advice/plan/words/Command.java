@@ -110,14 +110,14 @@ public record Command(
   /** With the options that make a command of logdiff take just some partitions. */
   Command andPartitions(List<String> partitions) {
     return andListing(
-        partitions.stream().map(name -> "-p " + Shell.word(name)).toList(),
+        partitions.stream().map(name -> "-p " + PosixShell.word(name)).toList(),
         List.of(partitions),
         List.of("$(LIST | sed 's/^/-p /')"));
   }
 
   /** The same for whole topics. */
   Command andTopics(List<String> topics) {
-    return and(topics.stream().map(name -> "-t " + Shell.word(name)).toList());
+    return and(topics.stream().map(name -> "-t " + PosixShell.word(name)).toList());
   }
 
   /** On one line. */

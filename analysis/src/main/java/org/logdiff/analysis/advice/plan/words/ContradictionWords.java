@@ -156,14 +156,14 @@ record ContradictionWords(Subject subject) {
     offsets.forEach(
         (partition, offset) ->
             entries.add(
-                Shell.word(partition.topic() + "," + partition.partition() + "," + offset)));
+                PosixShell.word(partition.topic() + "," + partition.partition() + "," + offset)));
     return Command.of("printf '%s\\n'")
         .and(entries)
-        .and("| group=" + Shell.word(group + " "), "awk -F,", Shell.quoted(WITHOUT_CURRENT))
+        .and("| group=" + PosixShell.word(group + " "), "awk -F,", PosixShell.quoted(WITHOUT_CURRENT))
         .and("groups.txt - >offsets.csv &&", "{ [ ! -s offsets.csv ] ||")
         .and(CONSUMER_GROUPS.parts())
         .and("--reset-offsets --execute", "--from-file offsets.csv")
-        .and("--group=" + Shell.word(group) + "; }");
+        .and("--group=" + PosixShell.word(group) + "; }");
   }
 
   Advice separateLinkedFiles() {
@@ -194,7 +194,7 @@ record ContradictionWords(Subject subject) {
             "The records are still in the segment before it. The command moves nothing if the segment is no longer empty.",
             forSegments(
                 "mv \"$file\" \"$to\"",
-                "[ ! -s %s.log ] && to=" + BrokerFiles.newFolder("moved") + " &&"))
+                "[ ! -s %s.log ] && to=" + HostCommands.newFolder("moved") + " &&"))
         .build();
   }
 
@@ -208,7 +208,7 @@ record ContradictionWords(Subject subject) {
               String directory = file.substring(0, file.indexOf('/'));
               String base = file.substring(directory.length() + 1).replaceFirst("\\..*", "");
               return Command.changing(
-                      "(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(directory) + " &&")
+                      "(cd " + HostCommands.LOG_DIR + "/" + PosixShell.word(directory) + " &&")
                   .and(before.isEmpty() ? List.of() : List.of(before.replace("%s", base)))
                   .and("for file in " + base + ".*; do", command + " || exit; done)");
             })

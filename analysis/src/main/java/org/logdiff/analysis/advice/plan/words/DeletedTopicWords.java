@@ -35,7 +35,7 @@ final class DeletedTopicWords {
             .say(stopInstead(step.assignment()));
     if (!step.stopped().isEmpty()) {
       advice
-          .say(BrokerFiles.checkDown(step.stopped()))
+          .say(HostCommands.checkDown(step.stopped()))
           .asking(Operation.Type.STOP)
           .say(
               "A start erases the directories, so move them out of each log dir there.",
@@ -90,8 +90,8 @@ final class DeletedTopicWords {
 
   private static Command onDeleted(String topic, String program) {
     return Command.of(
-            "(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + BrokerFiles.newFolder(topic) + " &&")
-        .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
+            "(cd " + HostCommands.LOG_DIR + " &&", "old=" + HostCommands.newFolder(topic) + " &&")
+        .and("find . -maxdepth 1 -name " + PosixShell.quoted(topic + "-[0-9]*-delete"))
         .and("-exec sh -c '" + program + " \"$@\" \"$0\"' \"$old\" {} +)");
   }
 
@@ -118,7 +118,7 @@ final class DeletedTopicWords {
                             .collect(Collectors.joining(","))
                     : "--partitions \"${PARTITIONS:?}\"");
     for (Map.Entry<String, String> setting : settings.entrySet()) {
-      command = command.and("--config " + Shell.word(setting.getKey() + "=" + setting.getValue()));
+      command = command.and("--config " + PosixShell.word(setting.getKey() + "=" + setting.getValue()));
     }
     return new AdviceBuilder("Create " + topic + " again")
         .checkAndStart(

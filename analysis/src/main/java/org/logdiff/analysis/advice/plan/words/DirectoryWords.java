@@ -44,7 +44,7 @@ record DirectoryWords(Subject subject) {
                   + shownLogDir(directory)
                   + ", move this one away."
                   + CheckpointEntries.RESETS_CLEANER,
-              BrokerFiles.moveReplicasAway(List.of(directory.getFileName().toString())))
+              HostCommands.moveReplicasAway(List.of(directory.getFileName().toString())))
           .in(subject.copies().originalOf(directory).getParent());
     }
     undecided.forEach(
@@ -64,7 +64,7 @@ record DirectoryWords(Subject subject) {
   Advice moveFuture() {
     return subject
         .stopped("Move " + named() + " on " + subject.broker() + " away")
-        .say("Leave the replica itself where it is.", BrokerFiles.moveAway(subject.files()))
+        .say("Leave the replica itself where it is.", HostCommands.moveAway(subject.files()))
         .build();
   }
 
@@ -90,7 +90,7 @@ record DirectoryWords(Subject subject) {
         .say(
             "Then move the directory out of the log dir, and keep it."
                 + CheckpointEntries.RESETS_CLEANER,
-            BrokerFiles.moveReplicasAway(subject.directories()))
+            HostCommands.moveReplicasAway(subject.directories()))
         .build();
   }
 
@@ -102,9 +102,9 @@ record DirectoryWords(Subject subject) {
           .map(name -> name.partition().toString())
           .ifPresent(
               partition -> {
-                commands.add(BrokerFiles.putInPlace(stray, partition));
+                commands.add(HostCommands.putInPlace(stray, partition));
                 Directories.topicIdToWrite(finding)
-                    .ifPresent(id -> commands.add(BrokerFiles.writeTopicId(partition, id)));
+                    .ifPresent(id -> commands.add(HostCommands.writeTopicId(partition, id)));
               });
     }
 
@@ -132,7 +132,7 @@ record DirectoryWords(Subject subject) {
                 target.findings().stream()
                     .flatMap(finding -> Directories.topicIdToWrite(finding).stream())
                     .limit(1)
-                    .map(id -> BrokerFiles.writeTopicId(target.partition(), id)))
+                    .map(id -> HostCommands.writeTopicId(target.partition(), id)))
         .toList();
   }
 

@@ -42,7 +42,7 @@ record ElectionWords(Subject subject) {
       advice
           .say(
               "Simulate the next start, and follow that plan first if it is not safe.",
-              BrokerFiles.SIMULATE_START)
+              HostCommands.SIMULATE_START)
           .asking(Operation.Type.SIMULATE_START)
           .say(
               "If that plan waits in turn for a broker that must stay stopped here, "

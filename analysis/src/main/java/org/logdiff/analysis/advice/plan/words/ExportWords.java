@@ -74,8 +74,8 @@ final class ExportWords {
   }
 
   private static Command moveDeleted(String partition) {
-    return Command.changing("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(partition) + " &&")
-        .and("old=" + BrokerFiles.newFolder(partition) + " &&")
+    return Command.changing("(cd " + HostCommands.LOG_DIR + "/" + PosixShell.word(partition) + " &&")
+        .and("old=" + HostCommands.newFolder(partition) + " &&")
         .and(
             "find . -maxdepth 1 -name '*.deleted'",
             "-exec sh -c 'mv \"$@\" \"$0\"' \"$old\" {} +)");
@@ -141,11 +141,11 @@ final class ExportWords {
     ExportedFile first = files.get(0);
     if (files.size() == 1) {
       return producer.and(
-          "<" + (first.file() == null ? "\"${FILE:?}\"" : Shell.path(first.file())));
+          "<" + (first.file() == null ? "\"${FILE:?}\"" : PosixShell.path(first.file())));
     }
     String name = first.file().getFileName().toString();
     String path =
-        Shell.path(first.file().resolveSibling(first.topic() + "-"))
+        PosixShell.path(first.file().resolveSibling(first.topic() + "-"))
             + "\"$partition\""
             + name.substring(name.lastIndexOf('.'));
     return Command.of("(for partition in")
@@ -162,7 +162,7 @@ final class ExportWords {
         .and(ifLarge(files, "--producer-property max.request.size="))
         .and(
             files.get(0).settings().stream()
-                .map(each -> "--property " + Shell.word(each))
+                .map(each -> "--property " + PosixShell.word(each))
                 .toList());
   }
 
@@ -177,7 +177,7 @@ final class ExportWords {
                 .toList())
         .and("-X enable.idempotence=true")
         .and(ifLarge(files, "-X message.max.bytes="))
-        .and(first.settings().stream().map(Shell::word).toList());
+        .and(first.settings().stream().map(PosixShell::word).toList());
   }
 
   private static List<String> ifLarge(List<ExportedFile> files, String limitOption) {
@@ -191,6 +191,6 @@ final class ExportWords {
   }
 
   static String topicOf(ExportedFile file) {
-    return file.partition().isPresent() ? Shell.word(file.topic()) : "\"${TOPIC:?}\"";
+    return file.partition().isPresent() ? PosixShell.word(file.topic()) : "\"${TOPIC:?}\"";
   }
 }

@@ -95,7 +95,7 @@ record FileWords(Subject subject) {
                   "If " + broker + " itself has the ._NAME files, move them out of its log dirs")
               .say(
                   "They contain no Kafka data. If only your copy has them, leave the broker as it is, and delete them from the copy: find COPY -type f -name '._*' -delete.")
-              .say("Otherwise, run this for each log dir.", BrokerFiles.moveMacFilesAway())
+              .say("Otherwise, run this for each log dir.", HostCommands.moveMacFilesAway())
               .build();
       case MOVE_DUPLICATE_DIRECTORY -> new DirectoryWords(subject).moveDuplicate();
       case MOVE_FUTURE_DIRECTORY -> new DirectoryWords(subject).moveFuture();
@@ -134,7 +134,7 @@ record FileWords(Subject subject) {
                   "Copy the "
                       + subject.one("directory", "directories")
                       + " before the broker starts. A running broker erases these files within a minute (file.delete.delay.ms).",
-                  BrokerFiles.copy(subject.directories()))
+                  HostCommands.copy(subject.directories()))
               .say("logdiff export --with-deleted reads the records from the copy.")
               .build();
       case RESTORE_DELETED_SEGMENTS -> restoreDeletedSegments();
@@ -217,18 +217,18 @@ record FileWords(Subject subject) {
     if (subject.action().preconditions().contains(BROKER_STOPPED)) {
       advice.say(
           "Its start erases the -delete directories, so move them out of the log dir.",
-          BrokerFiles.moveDeleted(subject.files()));
+          HostCommands.moveDeleted(subject.files()));
     } else {
       advice
           .say(
               "A running broker erases the -delete directories a minute after the deletion, so copy them at once.",
-              BrokerFiles.copyDeleted(subject.files()))
+              HostCommands.copyDeleted(subject.files()))
           .say(
               "The copy keeps the records. If "
                   + broker
                   + " is down, check its start without this finding.",
-              BrokerFiles.without(
-                  BrokerFiles.SIMULATE_START, subject.findings(), "saved-directories"));
+              HostCommands.without(
+                  HostCommands.SIMULATE_START, subject.findings(), "saved-directories"));
     }
     return advice
         .say("If the deletion was meant, give the finding's fingerprint to --known.")
@@ -251,9 +251,9 @@ record FileWords(Subject subject) {
       advice
           .say(
               "The broker writes the file again. Move it only in the log dir that was read as "
-                  + Shell.path(logDir)
+                  + PosixShell.path(logDir)
                   + ".",
-              BrokerFiles.moveAway(List.of(file.getFileName().toString())))
+              HostCommands.moveAway(List.of(file.getFileName().toString())))
           .in(logDir);
     }
     return advice.risk(
@@ -279,9 +279,9 @@ record FileWords(Subject subject) {
         .map(
             name ->
                 Command.of(
-                        "logdiff salvage " + BrokerFiles.LOG_DIR,
-                        "-p " + Shell.word(name),
-                        "--out " + BrokerFiles.newFolder("salvaged") + "/" + Shell.word(name))
+                        "logdiff salvage " + HostCommands.LOG_DIR,
+                        "-p " + PosixShell.word(name),
+                        "--out " + HostCommands.newFolder("salvaged") + "/" + PosixShell.word(name))
                     .and(
                         subject.action().leavesBrokerStopped()
                             ? List.of("--keep-stopped")
@@ -289,7 +289,7 @@ record FileWords(Subject subject) {
                     .and(
                         needingOthers.contains(name)
                             ? "--beside ${OTHER_LOG_DIRS:?}"
-                            : BrokerFiles.BESIDE))
+                            : HostCommands.BESIDE))
         .toList();
   }
 
@@ -316,9 +316,9 @@ record FileWords(Subject subject) {
             .map(
                 copy ->
                     Command.of(
-                        "logdiff export " + BrokerFiles.LOG_DIR + "/" + Shell.word(copy),
+                        "logdiff export " + HostCommands.LOG_DIR + "/" + PosixShell.word(copy),
                         "--skip-open",
-                        "--out \"${BACKUP_DIR:?}\"/" + Shell.word(copy + ".jsonl")))
+                        "--out \"${BACKUP_DIR:?}\"/" + PosixShell.word(copy + ".jsonl")))
             .toList();
     if (!exports.isEmpty()) {
       advice.say(
@@ -351,7 +351,7 @@ record FileWords(Subject subject) {
         .say(
             "Take the suffix .deleted off their files." + CheckpointEntries.RESETS_CLEANER,
             subject.targets().stream()
-                .map(target -> BrokerFiles.undelete(target.partition(), target.files()))
+                .map(target -> HostCommands.undelete(target.partition(), target.files()))
                 .toList())
         .say(
             "If log-start-offset-checkpoint has a line for the partition, set it to the first restored offset.")
@@ -362,7 +362,7 @@ record FileWords(Subject subject) {
   }
 
   private AdviceBuilder move(String title, String why) {
-    return subject.stopped(title).say(why, BrokerFiles.moveAway(subject.files()));
+    return subject.stopped(title).say(why, HostCommands.moveAway(subject.files()));
   }
 
   private String files() {
@@ -385,9 +385,9 @@ record FileWords(Subject subject) {
                     .formatted(
                         Words.and(
                             restore.to().stream()
-                                .map(path -> Shell.path(subject.copies().originalOf(path)))
+                                .map(path -> PosixShell.path(subject.copies().originalOf(path)))
                                 .toList()),
-                        Shell.path(subject.copies().originalOf(restore.from()))));
+                        PosixShell.path(subject.copies().originalOf(restore.from()))));
       }
       if (!restore.identities().isEmpty()) {
         advice.say("In meta.properties, set " + Words.and(restore.identities()) + ".");

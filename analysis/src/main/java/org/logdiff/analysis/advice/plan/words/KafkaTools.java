@@ -44,7 +44,7 @@ public final class KafkaTools {
 
   /** Shows topic ids, leaders, replicas, ISR and ELR. Its option takes a regular expression. */
   public Command describe(Collection<String> topics) {
-    return tool("kafka-topics").and("--describe", "--topic " + Shell.word(pattern(topics)));
+    return tool("kafka-topics").and("--describe", "--topic " + PosixShell.word(pattern(topics)));
   }
 
   Command describeAll() {
@@ -52,7 +52,7 @@ public final class KafkaTools {
   }
 
   Command create(String topic) {
-    return tool("kafka-topics").and("--create", "--topic " + Shell.word(topic));
+    return tool("kafka-topics").and("--create", "--topic " + PosixShell.word(topic));
   }
 
   /** Up to Kafka 4.1 this tool knows its properties as --producer.config only. */
@@ -91,7 +91,7 @@ public final class KafkaTools {
     Command alter = tool("kafka-configs").and("--alter", "--entity-type topics");
     List<String> rows = new ArrayList<>();
     before.forEach(
-        (topic, own) -> rows.add(Shell.word(areAlike ? topic : topic + " " + addPause(own))));
+        (topic, own) -> rows.add(PosixShell.word(areAlike ? topic : topic + " " + addPause(own))));
     return Command.of("printf '%s\\n'")
         .and(rows)
         .and("| xargs -L 1 -P " + TOOLS_AT_ONCE)
@@ -126,7 +126,7 @@ public final class KafkaTools {
     if (!set.isEmpty()) {
       changes.add("--add-config");
       changes.add(
-          Shell.word(
+          PosixShell.word(
               set.entrySet().stream()
                   .map(entry -> entry.getKey() + "=" + entry.getValue())
                   .collect(Collectors.joining(","))));
@@ -139,7 +139,7 @@ public final class KafkaTools {
 
   /** kafka-configs.sh takes one topic at a time. */
   private Command forEach(Collection<String> topics, String mode, List<String> rest) {
-    List<String> names = topics.stream().map(Shell::word).toList();
+    List<String> names = topics.stream().map(PosixShell::word).toList();
     Command one =
         tool("kafka-configs")
             .and(mode, "--entity-type topics")
@@ -163,7 +163,7 @@ public final class KafkaTools {
     values.forEach(
         (partition, value) ->
             entries.add(
-                Shell.quoted(
+                PosixShell.quoted(
                     "%s{\"topic\":\"%s\",\"partition\":%d,\"%s\":%s}"
                         .formatted(
                             entries.isEmpty() ? "" : ",",
@@ -243,7 +243,7 @@ public final class KafkaTools {
     List<String> names = partitions.stream().map(Object::toString).toList();
     return logDirs(nodeId)
         .andListing(
-            List.of("| grep -oE", Shell.quoted("\"(" + pattern(names) + ")\"")),
+            List.of("| grep -oE", PosixShell.quoted("\"(" + pattern(names) + ")\"")),
             List.of(names),
             List.of("| grep -oF \"$(LIST | sed 's/.*/\"&\"/')\""));
   }
@@ -259,7 +259,7 @@ public final class KafkaTools {
             "--entity-name " + (nodeId == null ? "NODE_ID" : nodeId))
         .and(
             "--add-config",
-            Shell.word(
+            PosixShell.word(
                 set.entrySet().stream().map(Object::toString).collect(Collectors.joining(","))));
   }
 
@@ -278,7 +278,7 @@ public final class KafkaTools {
     return tool("kafka-metadata-quorum")
         .and("remove-controller", "--controller-id " + nodeId)
         // An id may begin with a hyphen, which would be taken for an option.
-        .and("--controller-directory-id=" + Shell.word(directoryId));
+        .and("--controller-directory-id=" + PosixShell.word(directoryId));
   }
 
   /** The tool reads the new controller's id, directory and listeners from that file. */
@@ -298,7 +298,7 @@ public final class KafkaTools {
 
   public Command findHanging(String topic, int partition) {
     return tool("kafka-transactions")
-        .and("find-hanging", "--topic " + Shell.word(topic), "--partition " + partition);
+        .and("find-hanging", "--topic " + PosixShell.word(topic), "--partition " + partition);
   }
 
   /**
@@ -306,7 +306,7 @@ public final class KafkaTools {
    */
   public Command abort(String topic, int partition, long startOffset) {
     return tool("kafka-transactions")
-        .and("abort", "--topic " + Shell.word(topic), "--partition " + partition)
+        .and("abort", "--topic " + PosixShell.word(topic), "--partition " + partition)
         .and("--start-offset " + startOffset);
   }
 
@@ -315,6 +315,6 @@ public final class KafkaTools {
    */
   Command commit(TopicPartition partition, long startOffset) {
     return Command.of("kafka-run-class.sh CommitTransaction.java", server, properties)
-        .and(Shell.word(partition.topic()) + " " + partition.partition() + " " + startOffset);
+        .and(PosixShell.word(partition.topic()) + " " + partition.partition() + " " + startOffset);
   }
 }

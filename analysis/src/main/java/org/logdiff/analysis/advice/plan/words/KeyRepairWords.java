@@ -137,7 +137,7 @@ record KeyRepairWords(Subject subject) {
         // Without any --only, the script would write all keys, so a missing function must give a
         // name.
         .andListing(
-            names.stream().map(name -> "--only " + Shell.quoted(name)).toList(),
+            names.stream().map(name -> "--only " + PosixShell.quoted(name)).toList(),
             List.of(names),
             List.of("$({ LIST || echo function-not-pasted; } | sed 's/^/--only=/')"))
         .and(options)

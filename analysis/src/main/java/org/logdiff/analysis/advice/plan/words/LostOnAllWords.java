@@ -2,7 +2,7 @@ package org.logdiff.analysis.advice.plan.words;
 
 import java.util.List;
 import org.logdiff.analysis.advice.plan.Provision;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 
 /** The words for the steps about a marker that a change of leader costs all replicas. */

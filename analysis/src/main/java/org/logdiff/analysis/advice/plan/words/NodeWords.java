@@ -5,7 +5,7 @@ import static org.logdiff.analysis.advice.plan.Operation.Type.WAIT_UNTIL_OBSERVE
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to a node's identity, settings and permissions. */
@@ -33,7 +33,7 @@ record NodeWords(Subject subject) {
   Advice restoreMetaProperties() {
     boolean areOfSeveralNodes =
         subject.findings().stream()
-            .anyMatch(finding -> finding.detail().has(Detail.Fact.LOG_DIRS_OF_SEVERAL_NODES));
+            .anyMatch(finding -> finding.detail().has(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES));
     return subject
         .stopped(
             areOfSeveralNodes
@@ -86,8 +86,8 @@ record NodeWords(Subject subject) {
         .stopped("Give the files in " + paths() + " back to the user that the broker runs as")
         .say(
             "If this is a copy, look at the owners of the broker's own files first. Run this as root, for each of these log dirs.",
-            Command.changing("chown -R \"${BROKER_USER:?}\"", BrokerFiles.LOG_DIR + "/"),
-            Command.changing("chmod -R u+rwX", BrokerFiles.LOG_DIR + "/"))
+            Command.changing("chown -R \"${BROKER_USER:?}\"", HostCommands.LOG_DIR + "/"),
+            Command.changing("chmod -R u+rwX", HostCommands.LOG_DIR + "/"))
         .build();
   }
 
@@ -122,7 +122,7 @@ record NodeWords(Subject subject) {
     return Words.and(
         subject
             .hazards()
-            .map(each -> Shell.path(subject.copies().originalOf(each.path())))
+            .map(each -> PosixShell.path(subject.copies().originalOf(each.path())))
             .distinct()
             .toList());
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 
 /** The words for the steps that need the operator's judgement. */
 record NoteWords(Subject subject) {
@@ -48,7 +48,7 @@ record NoteWords(Subject subject) {
           new AdviceBuilder(
                   (subject.findings().stream()
                               .allMatch(
-                                  each -> each.detail().has(Detail.Fact.MAY_BE_OF_RUNNING_COPY))
+                                  each -> each.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY))
                           ? "If the brokers are down, start none yet:"
                           : "Before any broker starts,")
                       + " run logdiff start on all log dirs and follow its plan; then compare again")
@@ -165,7 +165,7 @@ record NoteWords(Subject subject) {
                       .map(
                           name ->
                               Command.of(
-                                  "logdiff txns", Command.DIRS, "-p " + Shell.word(name), "--open"))
+                                  "logdiff txns", Command.DIRS, "-p " + PosixShell.word(name), "--open"))
                       .toList())
               .build();
       case CHECK_DISK ->
@@ -277,7 +277,7 @@ record NoteWords(Subject subject) {
             .map(id -> "-broker" + id)
             .orElse("");
     return ClusterWords.export(target)
-        .and("--out " + Shell.path(target.partition() + broker + ".jsonl"));
+        .and("--out " + PosixShell.path(target.partition() + broker + ".jsonl"));
   }
 
   private Advice repairWithNextPlan() {

@@ -137,7 +137,7 @@ record PauseWords(Subject subject) {
             "| grep -F")
         .and(
             subject.topicNames().stream()
-                .map(topic -> "-e " + Shell.quoted("=" + topic + "="))
+                .map(topic -> "-e " + PosixShell.quoted("=" + topic + "="))
                 .toList())
         .and(
             "| cut -d= -f3",

@@ -74,7 +74,7 @@ public final class PlanWords {
     if (step.action() instanceof RescueStep.OfExport export && export.has(Operation.Type.STOP)) {
       return advice.after(
           new Advice.Instruction(
-              BrokerFiles.checkDown(RescueStep.OfExport.stoppedWith(export.files())), List.of()));
+              HostCommands.checkDown(RescueStep.OfExport.stoppedWith(export.files())), List.of()));
     }
     return step.action() instanceof RescueStep.OfSalvage salvage && salvage.has(Operation.Type.STOP)
         ? advice.after(RescueWords.stop(salvage.replacement()))

@@ -202,11 +202,11 @@ public final class QuestionWords {
     if (known.commandLine().isEmpty()) {
       parts.add(Command.ALL_BROKERS);
     }
-    known.commandLine().stream().map(Shell::word).forEach(parts::add);
+    known.commandLine().stream().map(PosixShell::word).forEach(parts::add);
     // After "--" every argument is a directory.
     int end = parts.contains("--") ? parts.indexOf("--") : parts.size();
     parts.addAll(
-        end, Stream.concat(known.stated().stream().map(Shell::word), Stream.of(options)).toList());
+        end, Stream.concat(known.stated().stream().map(PosixShell::word), Stream.of(options)).toList());
     return new Command(parts);
   }
 }

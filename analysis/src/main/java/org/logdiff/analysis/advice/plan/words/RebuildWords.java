@@ -432,7 +432,7 @@ record RebuildWords(Subject subject) {
   private String confirmed() {
     List<String> names = names(unconfirmed());
     return names.size() <= MOST_CONFIRMED_BY_NAME
-        ? Shell.word(String.join(",", names))
+        ? PosixShell.word(String.join(",", names))
         : names.size() + "-partitions-" + Integer.toHexString(names.hashCode());
   }
 
@@ -511,7 +511,7 @@ record RebuildWords(Subject subject) {
     List<String> proven =
         subject.directories().stream().filter(each -> !unconfirmed.contains(each)).toList();
     Command[] onceConfirmed =
-        BrokerFiles.moveReplicasAway(unconfirmed).stream()
+        HostCommands.moveReplicasAway(unconfirmed).stream()
             .map(each -> each.onlyWith(confirmation(), confirmed()))
             .toArray(Command[]::new);
     return beforeRebuild(advice)
@@ -529,7 +529,7 @@ record RebuildWords(Subject subject) {
             "On its host, simulate its start. Expect an error such as NOT SAFE for "
                 + subject.partitions()
                 + ", which this step repairs, and go on if it finds nothing else.",
-            BrokerFiles.SIMULATE_START_IN_CLUSTER)
+            HostCommands.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .ifFails(OTHER_FAULT_OF_START)
         .say(
@@ -538,7 +538,7 @@ record RebuildWords(Subject subject) {
                     "the directory away, and keep it.",
                     "the directories away from each log dir, and keep them.")
                 + CheckpointEntries.RESETS_CLEANER,
-            proven.isEmpty() ? List.of(onceConfirmed) : BrokerFiles.moveReplicasAway(proven))
+            proven.isEmpty() ? List.of(onceConfirmed) : HostCommands.moveReplicasAway(proven))
         .sayIf(
             !proven.isEmpty() && !unconfirmed.isEmpty(),
             "Only if you have set "
@@ -708,16 +708,16 @@ record RebuildWords(Subject subject) {
                   ClusterWords.export(target)
                       .and(
                           "--latest --skip-open",
-                          "--out " + Shell.path(target.partition() + suffix)))
+                          "--out " + PosixShell.path(target.partition() + suffix)))
           .toList();
     }
     return List.of(
         Command.of("for name in")
             .andListing(
-                names.stream().map(Shell::word).toList(), List.of(names), List.of("$(LIST)"))
+                names.stream().map(PosixShell::word).toList(), List.of(names), List.of("$(LIST)"))
             .and(
                 "; do",
-                "logdiff export " + BrokerFiles.LOG_DIR,
+                "logdiff export " + HostCommands.LOG_DIR,
                 "-p \"$name\"",
                 "--latest --skip-open")
             .and("--out \"./$name" + suffix + "\"", "; done"));

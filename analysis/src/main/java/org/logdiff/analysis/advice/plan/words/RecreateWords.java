@@ -21,7 +21,7 @@ record RecreateWords(Subject subject) {
       advice
           .say(
               "A start keeps these directories under names that end in -stray. So check the broker without this finding, and follow the plan for any other finding first.",
-              BrokerFiles.without(BrokerFiles.SIMULATE_START, kept, "stray-directories"))
+              HostCommands.without(HostCommands.SIMULATE_START, kept, "stray-directories"))
           .asking(SIMULATE_START)
           .say("Then start the broker.")
           .asking(START);
@@ -31,15 +31,15 @@ record RecreateWords(Subject subject) {
           .say("Kafka creates its internal topics by itself. logdiff export reads the old records.")
           .build();
     }
-    Command export = Command.of("logdiff export", BrokerFiles.LOG_DIRS, "${OTHER_LOG_DIRS-}");
+    Command export = Command.of("logdiff export", HostCommands.LOG_DIRS, "${OTHER_LOG_DIRS-}");
     if (directories.areSomeSaved()) {
-      export = export.and(BrokerFiles.SAVED_DELETED);
+      export = export.and(HostCommands.SAVED_DELETED);
     }
     return advice
         .say(
             "Export the records, and follow the steps that the export prints: they create the topics, and produce the records.",
             export
-                .and(topics.stream().map(topic -> "--topic " + Shell.word(topic)).toList())
+                .and(topics.stream().map(topic -> "--topic " + PosixShell.word(topic)).toList())
                 .and("--skip-open", "--as kcat", "--out \"${BACKUP_DIR:?}\"/export/"))
         .risk(
             "The records get new offsets and timestamps. To keep those, use logdiff salvage for each partition instead, which stops every broker that has the topic.");

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.advice.plan.words;
 
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 
 /** The words for faults whose repair is left to the plan of another command. */
 record ReferralWords(Subject subject) {

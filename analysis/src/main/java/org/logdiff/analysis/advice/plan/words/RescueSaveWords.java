@@ -8,7 +8,7 @@ import org.logdiff.analysis.advice.plan.RescueStep;
 
 /** The words for the saves with which a step of {@code export} or {@code salvage} begins. */
 final class RescueSaveWords {
-  private static final Command EXPORT = Command.of("logdiff export", BrokerFiles.LOG_DIRS);
+  private static final Command EXPORT = Command.of("logdiff export", HostCommands.LOG_DIRS);
 
   private RescueSaveWords() {}
 
@@ -54,12 +54,12 @@ final class RescueSaveWords {
             ? step.overwriting()
                 .get(0)
                 .partition()
-                .map(each -> List.of("-p " + Shell.word(each.toString())))
+                .map(each -> List.of("-p " + PosixShell.word(each.toString())))
                 .orElse(topics)
             : topics;
     advice.say(
         "If cleanup.policy has compact, the cleaner removes the values that these records replace. Only in that case, pause the producers of these keys, wait until their transactions have ended, and make a backup first. If it exits with status 2 because a broker is down, a copy of each partition's leader is enough.",
-        collect(written, BrokerFiles.newFolder("fetched")));
+        collect(written, HostCommands.newFolder("fetched")));
     restore(written, advice);
     advice.toUndo(
         "The program names the keys that had no value in the backup. Only if none of them should exist, delete them. To delete only some, first run both exports again with a KEY that matches only those.",
@@ -73,7 +73,7 @@ final class RescueSaveWords {
   private static void restore(List<String> written, AdviceBuilder advice) {
     advice.toUndo(
         "Only if the produced records have replaced newer values or brought back deleted keys, pause the producers, and restore the backup's values. SAVED is the backup's folder. KEY is a key, or /REGEX/ for several. Set it to /^/, which matches all, only if no application has written since the backup. Either export can end with status 3, because a backup does not show the number of partitions. First export both states.",
-        Command.of("now=" + BrokerFiles.newFolder("now"), "&&")
+        Command.of("now=" + HostCommands.newFolder("now"), "&&")
             .and(collect(written, "\"$now\"").parts()),
         keys("${now:?}", written).and("--out undone.jsonl"),
         keys("${SAVED:?}", written).and("--latest", "--out replaced.jsonl"));

@@ -79,8 +79,8 @@ public final class RescueWords {
                     : ""),
             Command.of("logdiff export")
                 .and(isWholeTopic ? List.of("${OLD_DIRS-}") : List.of())
-                .and(replacement.export().stream().map(Shell::word).toList())
-                .and("--as kcat", "--out " + Shell.path(out)))
+                .and(replacement.export().stream().map(PosixShell::word).toList())
+                .and("--as kcat", "--out " + PosixShell.path(out)))
         .build();
   }
 
@@ -232,12 +232,12 @@ public final class RescueWords {
    * @param logBytes that the old directory must have
    */
   private Command swap(long logBytes) {
-    String directory = Shell.path(name);
+    String directory = PosixShell.path(name);
     String metadata = directory + "/partition.metadata";
-    String salvaged = Shell.path(replacement.directory());
+    String salvaged = PosixShell.path(replacement.directory());
     String files = "\"$(ls -i " + directory + ")\"";
     Command command =
-        Command.changing("(cd " + BrokerFiles.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
+        Command.changing("(cd " + HostCommands.LOG_DIR + " || exit;", "new=" + INCOMPLETE + ";")
             .and("old=;", "before=" + files + ";")
             .and(hasLogBytes(directory, logBytes));
     if (replacement.replacesEmptyDirectory()) {
@@ -255,13 +255,13 @@ public final class RescueWords {
       command = command.and("cp " + metadata, "\"$new\" &&");
     }
     return command
-        .and("sync &&", "old=" + BrokerFiles.newFolder(name) + " &&")
+        .and("sync &&", "old=" + HostCommands.newFolder(name) + " &&")
         .and("mv " + directory + " \"$old\" &&", "mv \"$new\" " + directory + " &&", "sync ||")
         .and("if test -z \"$old\" ||", "test " + files, "= \"$before\"; then", "rm -rf \"$new\";")
-        .and("echo " + Shell.quoted(name + " is NOT replaced") + "; false; else")
-        .and("echo " + Shell.quoted(name + " is PARTLY replaced."), "'Do not start the broker.'")
+        .and("echo " + PosixShell.quoted(name + " is NOT replaced") + "; false; else")
+        .and("echo " + PosixShell.quoted(name + " is PARTLY replaced."), "'Do not start the broker.'")
         .and("\"The old directory is whole in $old.\"", "'Put that back in place of'")
-        .and(Shell.quoted(name + ","), "'and run this command again.';", "false; fi)");
+        .and(PosixShell.quoted(name + ","), "'and run this command again.';", "false; fi)");
   }
 
   private static String hasLogBytes(String directory, long bytes) {

@@ -15,8 +15,8 @@ import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
@@ -64,7 +64,7 @@ public record SaveWords(Subject subject) {
                 save.targets().stream().flatMap(each -> tail(save, each).stream()))
             : save.targets().stream()
                 .flatMap(each -> transactions(save, each))
-                .map(each -> "--transaction " + Shell.word(each));
+                .map(each -> "--transaction " + PosixShell.word(each));
     return options.distinct().toList();
   }
 
@@ -72,7 +72,7 @@ public record SaveWords(Subject subject) {
     return new LogTails(target.assessment(), Stream.ofNullable(save.broker()).toList())
         .lowestOffset()
         .filter(any -> !target.assessment().isMetadataLog())
-        .map(offset -> "--tail " + Shell.word(target.partition() + ":" + offset));
+        .map(offset -> "--tail " + PosixShell.word(target.partition() + ":" + offset));
   }
 
   private static Stream<String> transactions(Action save, Target target) {
@@ -101,7 +101,7 @@ public record SaveWords(Subject subject) {
     String title =
         isUrgent
             ? "Save the open records of "
-                + subject.partitions(each -> each.details().anyMatch(Detail::mayTimeOut))
+                + subject.partitions(each -> each.details().anyMatch(FindingDetail::mayTimeOut))
                 + urgency(isHeldUp)
             : "Save the open records";
     return exporting(
@@ -155,7 +155,7 @@ public record SaveWords(Subject subject) {
           .say(
               purpose
                   + " A slim copy has no values, so run this on each broker that has the partitions.",
-              export(Command.of("logdiff export", BrokerFiles.LOG_DIRS), "transactions"))
+              export(Command.of("logdiff export", HostCommands.LOG_DIRS), "transactions"))
           .on(Nodes.REPLICAS);
     } else {
       advice
@@ -185,7 +185,7 @@ public record SaveWords(Subject subject) {
   }
 
   static Command export(Command source, List<String> selection, String folder) {
-    return source.and(selection).and("--out " + BrokerFiles.newFolder(folder) + "/");
+    return source.and(selection).and("--out " + HostCommands.newFolder(folder) + "/");
   }
 
   Advice logTails() {
@@ -205,7 +205,7 @@ public record SaveWords(Subject subject) {
                 "Before "
                     + hosts
                     + " starts, save the batches that it may truncate. A whole copy from after its stop counts too.",
-                export(Command.of("logdiff export", BrokerFiles.LOG_DIRS), "tails"));
+                export(Command.of("logdiff export", HostCommands.LOG_DIRS), "tails"));
     return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(
             !subject.action().isPrecaution(),
@@ -234,7 +234,7 @@ public record SaveWords(Subject subject) {
             "Copy " + subject.partitions() + " on each broker before any broker starts")
         .say(
             "A broker that starts for the election can truncate these partitions. Copy them, unless you keep whole copies that were made after the brokers had stopped.",
-            BrokerFiles.copy(subject.directories()))
+            HostCommands.copy(subject.directories()))
         .on(Nodes.REPLICAS)
         .toUndo(putBackFromCopy())
         .build();
@@ -249,7 +249,7 @@ public record SaveWords(Subject subject) {
         .say(
             "A reset overwrites them. Run this right before the reset, when the brokers run and the groups' consumers are stopped.",
             ContradictionWords.CONSUMER_GROUPS.and(
-                "--describe --all-groups", ">" + BrokerFiles.newFolder("groups") + "/offsets.txt"))
+                "--describe --all-groups", ">" + HostCommands.newFolder("groups") + "/offsets.txt"))
         .toUndo(
             "Only if a reset was wrong, stop that group again, and put its offsets back. SAVED is the saved file, and GROUP is the group's name.",
             Command.of(

@@ -47,7 +47,7 @@ final class SpaceWords {
 
   private static final String BROKER_SETTINGS = "--config \"${SERVER_PROPERTIES:?}\"";
   private static final Command START_WITH_SETTINGS =
-      BrokerFiles.SIMULATE_START.and(BROKER_SETTINGS);
+      HostCommands.SIMULATE_START.and(BROKER_SETTINGS);
 
   private final Subject subject;
 
@@ -61,7 +61,7 @@ final class SpaceWords {
       return advice;
     }
     boolean isOfBroker = type.hastens() == SpaceAction.Hastens.WHOLE_BROKER;
-    Command check = Command.of("logdiff check", BrokerFiles.LOG_DIRS);
+    Command check = Command.of("logdiff check", HostCommands.LOG_DIRS);
     boolean isUnread = subject.targets().stream().anyMatch(target -> target.relief().isEstimate());
     return advice
         .remarking(isUnread ? "Before that, logdiff check must find no damage" : "")
@@ -76,7 +76,7 @@ final class SpaceWords {
                         ? check
                         : check.and(
                             subject.topicNames().stream()
-                                .map(topic -> "-t " + Shell.word(topic))
+                                .map(topic -> "-t " + PosixShell.word(topic))
                                 .toList()))));
   }
 
@@ -121,7 +121,7 @@ final class SpaceWords {
                       ? CHECK_START
                       : CHECK_START
                           + " With --known it does not report the moved segments as lost.",
-                  BrokerFiles.without(START_WITH_SETTINGS, subject.findings(), "moved-segments"))
+                  HostCommands.without(START_WITH_SETTINGS, subject.findings(), "moved-segments"))
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
@@ -189,7 +189,7 @@ final class SpaceWords {
                   TOOLS.describeAll().and(">topic-settings.txt"),
                   Command.of(
                       "logdiff usage",
-                      BrokerFiles.LOG_DIRS,
+                      HostCommands.LOG_DIRS,
                       "--config topic-settings.txt",
                       BROKER_SETTINGS))
               .build();
@@ -199,7 +199,7 @@ final class SpaceWords {
                   "Do not hasten compaction or retention of "
                       + topics
                       + " before the replica is repaired. A cleaner that has failed at the damage skips the partition until its broker is restarted.",
-                  Command.of("logdiff check", BrokerFiles.LOG_DIRS, "--deep")
+                  Command.of("logdiff check", HostCommands.LOG_DIRS, "--deep")
                       .andPartitions(subject.directories()))
               .build();
       case MOVE_STRAY_DIRECTORIES ->
@@ -217,7 +217,7 @@ final class SpaceWords {
           move(
                   "Move the files that are not Kafka's to another volume" + frees(),
                   "Find out who wrote them, and whether a program still has them open. Leave them if they belong to a plug-in or to your distribution of Kafka.",
-                  BrokerFiles::moveForeignFilesAway)
+                  HostCommands::moveForeignFilesAway)
               .build();
       case RESUME_UPLOADS ->
           titled(
@@ -414,7 +414,7 @@ final class SpaceWords {
               "logdiff start does not see the files that a step has moved. To get their records back, give the new folder to logdiff export with --with-deleted, and follow the steps that it prints.");
     } else {
       advice
-          .say("That plan saves the records, or brings them back.", BrokerFiles.SIMULATE_START)
+          .say("That plan saves the records, or brings them back.", HostCommands.SIMULATE_START)
           .asking(SIMULATE_START);
     }
     return advice.risk(
@@ -435,7 +435,7 @@ final class SpaceWords {
         .map(
             target ->
                 "--topic "
-                    + Shell.word(target.assessment().topic())
+                    + PosixShell.word(target.assessment().topic())
                     + target.relief().settings().entrySet().stream()
                         .map(setting -> " --config " + setting)
                         .collect(Collectors.joining()))
@@ -510,10 +510,10 @@ final class SpaceWords {
                     each ->
                         Command.of(
                             "logdiff export",
-                            BrokerFiles.LOG_DIRS,
-                            "-p " + Shell.word(each.getKey().toString()),
+                            HostCommands.LOG_DIRS,
+                            "-p " + PosixShell.word(each.getKey().toString()),
                             "--offsets .." + (each.getValue() - 1),
-                            "--out " + Shell.path(each.getKey() + ".jsonl")))
+                            "--out " + PosixShell.path(each.getKey() + ".jsonl")))
                 .toList())
         .say(
             "The brokers delete the segments with their next retention check.",
@@ -545,7 +545,7 @@ final class SpaceWords {
   }
 
   private AdviceBuilder move(String title, String why) {
-    return move(title, why, BrokerFiles::moveAway);
+    return move(title, why, HostCommands::moveAway);
   }
 
   private AdviceBuilder move(

@@ -78,7 +78,7 @@ record StartOrderWords(Subject subject) {
                         + " before you start a broker."))
         .say(
             "Simulate the start of each broker on its host. If that is not safe, follow its plan first.",
-            BrokerFiles.SIMULATE_START)
+            HostCommands.SIMULATE_START)
         .asking(SIMULATE_START)
         .say(
             "Start separate controllers or ZooKeeper first. If the brokers are also controllers, nobody is elected until a majority of them runs, so start that many together, in this order. Start each further broker only when the brokers before it have finished starting. This shows who was elected.",

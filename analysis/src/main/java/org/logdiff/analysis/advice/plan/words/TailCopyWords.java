@@ -110,7 +110,7 @@ record TailCopyWords(Subject subject) {
 
   private static String row(
       String partition, MissingTail tail, MissingTail.Part part, long... more) {
-    return Shell.quoted(
+    return PosixShell.quoted(
         LongStream.concat(
                 LongStream.of(
                     tail.offsets().first(),
@@ -178,7 +178,7 @@ record TailCopyWords(Subject subject) {
 
   /** Runs commands for each row whose partition is in this log dir, if its segment is unchanged. */
   private Command forEach(List<String> rows, String moreColumns, String... commands) {
-    return Command.of("(cd " + BrokerFiles.LOG_DIR + " &&", "printf '%s\\n'")
+    return Command.of("(cd " + HostCommands.LOG_DIR + " &&", "printf '%s\\n'")
         .and(rows)
         .and(
             "| { failed=0;",

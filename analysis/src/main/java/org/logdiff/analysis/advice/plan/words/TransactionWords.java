@@ -282,7 +282,7 @@ record TransactionWords(Subject subject) {
             subject.directories().stream()
                 .map(
                     name ->
-                        Command.of("logdiff txns", Command.ALL_BROKERS, "-p " + Shell.word(name)))
+                        Command.of("logdiff txns", Command.ALL_BROKERS, "-p " + PosixShell.word(name)))
                 .toList())
         .build();
   }

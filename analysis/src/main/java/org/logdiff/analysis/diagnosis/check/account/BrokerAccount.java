@@ -238,7 +238,7 @@ public final class BrokerAccount {
         replica.isEmpty()
             ? Optional.empty()
             : PartitionDirectory.list(view, replica.get().directory());
-    PartitionEvidence evidence = evidenceOf(partition, listing);
+    PartitionSurroundings evidence = evidenceOf(partition, listing);
     PartitionAccount ofLog =
         replica.isPresent()
             ? LogEntries.of(
@@ -261,7 +261,7 @@ public final class BrokerAccount {
   }
 
   private LogWitnesses witnessesOf(
-      PartitionEvidence evidence, Replica replica, List<Replica> others) {
+      PartitionSurroundings evidence, Replica replica, List<Replica> others) {
     return new LogWitnesses(
         evidence.partition(),
         replica,
@@ -324,11 +324,11 @@ public final class BrokerAccount {
     return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
   }
 
-  private PartitionEvidence evidenceOf(
+  private PartitionSurroundings evidenceOf(
       TopicPartition partition, Optional<PartitionDirectory> listing) throws IOException {
     Optional<KafkaUuid> topicId = LogWitnesses.topicIdOf(listing);
     TopicConfiguration config = configOf(partition, topicId.flatMap(metadata::topic));
-    return new PartitionEvidence(
+    return new PartitionSurroundings(
         partition,
         nodeId,
         logDirs.stream()

@@ -41,7 +41,7 @@ final class Expiry implements RetentionRule.Segments {
       List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
 
   private final EvidenceView view;
-  private final PartitionEvidence evidence;
+  private final PartitionSurroundings evidence;
   private final List<SegmentFiles> segments;
   private final long logEndOffset;
   private final long movedStartOffset;
@@ -51,7 +51,7 @@ final class Expiry implements RetentionRule.Segments {
   /**
    * @param segments the whole log as it was before any of them expired
    */
-  Expiry(PartitionEvidence evidence, List<SegmentFiles> segments, Replica replica) {
+  Expiry(PartitionSurroundings evidence, List<SegmentFiles> segments, Replica replica) {
     // A log start offset inside a segment was set by DeleteRecords, or taken from the leader.
     this(
         replica.view(),
@@ -65,7 +65,7 @@ final class Expiry implements RetentionRule.Segments {
 
   private Expiry(
       EvidenceView view,
-      PartitionEvidence evidence,
+      PartitionSurroundings evidence,
       List<SegmentFiles> segments,
       long logEndOffset,
       long movedStartOffset) {

@@ -28,7 +28,7 @@ final class LogEntries {
   private static final String NOT_UPLOADED =
       "the given part of __remote_log_metadata shows no finished upload of them to tiered storage";
 
-  private final PartitionEvidence evidence;
+  private final PartitionSurroundings evidence;
   private final LogWitnesses witnesses;
   private final LogBounds bounds;
   private final Replica replica;
@@ -39,7 +39,7 @@ final class LogEntries {
   private final List<Entry> entries = new ArrayList<>();
 
   private LogEntries(
-      PartitionEvidence evidence, LogWitnesses witnesses, Optional<PartitionDirectory> listing)
+      PartitionSurroundings evidence, LogWitnesses witnesses, Optional<PartitionDirectory> listing)
       throws IOException {
     this.evidence = evidence;
     this.witnesses = witnesses;
@@ -61,7 +61,7 @@ final class LogEntries {
    * @param listing empty if the replica is a single file
    */
   static PartitionAccount of(
-      PartitionEvidence evidence,
+      PartitionSurroundings evidence,
       LogWitnesses witnesses,
       Optional<PartitionDirectory> listing,
       ForeignLogs foreign)

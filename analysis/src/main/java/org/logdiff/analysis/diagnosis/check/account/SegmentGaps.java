@@ -29,14 +29,14 @@ import org.logdiff.format.layout.LogFileName;
  * </table>
  */
 final class SegmentGaps {
-  private final PartitionEvidence evidence;
+  private final PartitionSurroundings evidence;
   private final Replica replica;
   private final List<Replica> others;
   private final List<Long> orphanedIndexes;
   private final List<Long> deletedBaseOffsets;
 
   SegmentGaps(
-      PartitionEvidence evidence,
+      PartitionSurroundings evidence,
       Replica replica,
       List<Replica> others,
       List<Long> orphanedIndexes,

@@ -29,7 +29,7 @@ import org.logdiff.format.layout.SegmentFiles;
 /** The entry of a {@code -stray}, {@code -delete} or {@code -future} directory. */
 final class SetAsideDirectory {
   private final EvidenceView view;
-  private final PartitionEvidence evidence;
+  private final PartitionSurroundings evidence;
   private final PartitionDirectoryName name;
   private final Path directory;
   private final OffsetRange offsets;
@@ -38,7 +38,7 @@ final class SetAsideDirectory {
   private final Optional<Replica> current;
 
   private SetAsideDirectory(
-      PartitionEvidence evidence,
+      PartitionSurroundings evidence,
       PartitionDirectory listing,
       OffsetRange offsets,
       Optional<Replica> current)
@@ -145,7 +145,7 @@ final class SetAsideDirectory {
    */
   static Optional<Entry> entryOf(
       EvidenceView view,
-      PartitionEvidence evidence,
+      PartitionSurroundings evidence,
       Path directory,
       Optional<Replica> current,
       List<Path> allLogDirs)

@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.check.core;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -31,7 +31,7 @@ public final class FindingDraft {
   private List<OffsetRange> candidates = List.of();
   private Long producerId;
   private long subject;
-  private Detail detail = Detail.NONE;
+  private FindingDetail detail = FindingDetail.NONE;
 
   public FindingDraft(CheckContext context, FindingKind kind, String summary) {
     this.context = context;
@@ -112,7 +112,7 @@ public final class FindingDraft {
     return this;
   }
 
-  public FindingDraft detail(Detail known) {
+  public FindingDraft detail(FindingDetail known) {
     detail = known;
     return this;
   }

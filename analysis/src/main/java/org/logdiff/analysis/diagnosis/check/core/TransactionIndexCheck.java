@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.transaction.PendingEntries;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.ProducerState;
@@ -418,8 +418,8 @@ public final class TransactionIndexCheck implements BatchCheck {
                 FindingKind.TORN_TAIL,
                 "the log ends before an ABORT marker that its transaction index lists")
             .detail(
-                Detail.NONE.with(
-                    Detail.Fact.MAY_BE_OF_RUNNING_COPY,
+                FindingDetail.NONE.with(
+                    FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY,
                     Copying.ofFileAhead(findings.context().replica(), entry.in().file())
                         == Copying.MAY_EXPLAIN))
             .at(entry.entry().lastOffset())

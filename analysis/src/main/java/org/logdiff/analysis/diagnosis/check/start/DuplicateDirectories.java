@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.check.start;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.invariant.LinkedFiles;
 import org.logdiff.analysis.evidence.replica.PartitionCopy;
 import org.logdiff.analysis.evidence.replica.intake.SameNode;
@@ -39,11 +39,11 @@ public record DuplicateDirectories(List<PartitionCopy> copies, boolean areOfSeve
   }
 
   /** Adds the facts on which the plan depends. */
-  public Detail addedTo(Detail detail) {
+  public FindingDetail addedTo(FindingDetail detail) {
     return detail
-        .with(Detail.Fact.LOG_DIRS_OF_SEVERAL_NODES, areOfSeveralNodes)
+        .with(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES, areOfSeveralNodes)
         .with(
-            Detail.Fact.FIRST_WAS_USED_LAST,
+            FindingDetail.Fact.FIRST_WAS_USED_LAST,
             !areOfSeveralNodes && PartitionCopy.usedLast(copies).isPresent());
   }
 }

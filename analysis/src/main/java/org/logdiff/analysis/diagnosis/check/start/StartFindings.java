@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
@@ -125,7 +125,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                             "these files equal the broker's own, and it runs Kafka 3.9 to 4.4"),
                         Stream.ofNullable(invariant).map(Invariant::tolerance))
                     .toList())
-            .detail(Detail.of(hazard))
+            .detail(FindingDetail.of(hazard))
             .build());
   }
 

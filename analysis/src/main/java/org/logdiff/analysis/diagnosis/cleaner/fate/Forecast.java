@@ -6,7 +6,7 @@ package org.logdiff.analysis.diagnosis.cleaner.fate;
  * @param type {@code UNKNOWN} if the replica has no record there
  * @param transactionalProducerId of the batch that covers the offset; null outside a transaction
  */
-public record Forecast(RecordType type, Long transactionalProducerId, Ruling ruling) {
+public record Forecast(RecordType type, Long transactionalProducerId, OffsetRuling ruling) {
   public boolean isPresent() {
     return type != RecordType.UNKNOWN;
   }

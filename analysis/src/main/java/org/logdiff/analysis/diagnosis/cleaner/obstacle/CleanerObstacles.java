@@ -90,7 +90,7 @@ public final class CleanerObstacles {
   }
 
   /** The same, with what the partition's other replicas show. */
-  public List<Obstacle> all(Optional<PassResult> next, List<OtherReplica> others)
+  public List<Obstacle> all(Optional<PassResult> next, List<OtherCleaner> others)
       throws IOException {
     List<Obstacle> found = new ArrayList<>();
     if (range.choice() == CleaningRange.Choice.NOT_COMPACTED) {
@@ -226,7 +226,7 @@ public final class CleanerObstacles {
    * @throws IOException if the medium fails
    */
   public Optional<Obstacle> ofDeletedValue(
-      long valueOffset, long tombstoneOffset, List<OtherReplica> others) throws IOException {
+      long valueOffset, long tombstoneOffset, List<OtherCleaner> others) throws IOException {
     Optional<Obstacle> first = before(tombstoneOffset, others);
     boolean isCleanerAtFault =
         first
@@ -237,7 +237,7 @@ public final class CleanerObstacles {
   }
 
   /** Why the record at an offset has not yet removed the older records of its key. */
-  private Optional<Obstacle> before(long offset, List<OtherReplica> others) throws IOException {
+  private Optional<Obstacle> before(long offset, List<OtherCleaner> others) throws IOException {
     List<Obstacle> found = all(Optional.empty(), others);
     boolean isBeyondPass = offset >= range.firstUncleanableOffset();
     Optional<Obstacle> first =
@@ -257,7 +257,7 @@ public final class CleanerObstacles {
   }
 
   /** Why a pass that is due has not been made. */
-  private Optional<Obstacle> whyNotMade(Optional<PassResult> next, List<OtherReplica> others)
+  private Optional<Obstacle> whyNotMade(Optional<PassResult> next, List<OtherCleaner> others)
       throws IOException {
     Optional<Obstacle> stopped = stopped(next);
     Optional<Obstacle> slow = CleanerSettings.slow(config, range);
@@ -269,12 +269,12 @@ public final class CleanerObstacles {
   }
 
   /** The sizes show it also without a checkpoint, which a broker without a cleaner never writes. */
-  private Optional<Obstacle> behind(List<OtherReplica> others) throws IOException {
-    Optional<OtherReplica> ahead =
+  private Optional<Obstacle> behind(List<OtherCleaner> others) throws IOException {
+    Optional<OtherCleaner> ahead =
         others.stream()
             .filter(other -> other.offset() > range.firstDirtyOffset())
             .filter(other -> other.bytes() < DuePass.bytesBelow(replica, other.offset()))
-            .max(Comparator.comparingLong(OtherReplica::offset));
+            .max(Comparator.comparingLong(OtherCleaner::offset));
     if (ahead.isEmpty()) {
       return Optional.empty();
     }

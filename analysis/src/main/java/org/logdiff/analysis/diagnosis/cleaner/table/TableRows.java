@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Fate;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Forecast;
+import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.fate.RecordType;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Ruling;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Row;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Section;
@@ -91,14 +91,14 @@ record TableRows(
   }
 
   /** A replica's own files go before any inference. */
-  private List<Ruling> cells(Optional<Long> offset, IntFunction<Fate> past) {
+  private List<OffsetRuling> cells(Optional<Long> offset, IntFunction<Fate> past) {
     return IntStream.range(0, columns.size())
         .mapToObj(
             replica ->
                 offset
                     .map(at -> forecasts.get(replica).get(at).ruling())
                     .filter(own -> own.fate() != Fate.ABSENT)
-                    .orElseGet(() -> Ruling.of(past.apply(replica))))
+                    .orElseGet(() -> OffsetRuling.of(past.apply(replica))))
         .toList();
   }
 
@@ -157,12 +157,12 @@ record TableRows(
         };
     Optional<Long> offset = loss.exactOffset();
     IntFunction<Fate> past = replica -> pastOfLostRecord(loss, records, replica);
-    List<Ruling> cells = new ArrayList<>(cells(offset, past));
+    List<OffsetRuling> cells = new ArrayList<>(cells(offset, past));
     boolean isOffsetSeen = offset.stream().flatMap(this::holders).findAny().isPresent();
     for (int replica = 0; replica < cells.size(); replica++) {
       if (cells.get(replica).fate() == Fate.MARKER_EMPTIED
           && past.apply(replica) == Fate.NEVER_RECEIVED) {
-        cells.set(replica, Ruling.of(Fate.RECEIVED_EMPTY));
+        cells.set(replica, OffsetRuling.of(Fate.RECEIVED_EMPTY));
       }
     }
     return new Row(loss.place().orElse(null), type, true, !isOffsetSeen, cells);

@@ -6,12 +6,12 @@ import java.util.List;
 /** A cause that only several keys together can show. The search calls these methods in order. */
 public interface CauseAcrossKeys extends Cause {
   /** Takes the explanations that one sample of a group of keys has by itself. */
-  void noteSample(int key, List<Explanation> explanations) throws IOException;
+  void noteSample(int key, List<PossibleCauses> explanations) throws IOException;
 
   /** Looks at the keys together, once. */
   default void survey(CauseSearch.Keys keys) throws IOException {}
 
   /** The explanations of one key in view of all keys. */
-  List<Explanation> revise(int key, List<Explanation> explanations, CauseSearch search)
+  List<PossibleCauses> revise(int key, List<PossibleCauses> explanations, CauseSearch search)
       throws IOException;
 }

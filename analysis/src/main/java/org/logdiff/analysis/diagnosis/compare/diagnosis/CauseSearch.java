@@ -25,7 +25,7 @@ public final class CauseSearch {
   private final List<CauseAcrossKeys> acrossKeys;
 
   /** The explanations of the first samples, before any {@link CauseAcrossKeys} revises them. */
-  private final Map<Integer, List<Explanation>> kept = new HashMap<>();
+  private final Map<Integer, List<PossibleCauses>> kept = new HashMap<>();
 
   /** The samples that differ under the assumed outcomes of the transactions. */
   private final List<KeyEvaluation> differing;
@@ -52,7 +52,7 @@ public final class CauseSearch {
   }
 
   /** The possible causes of one difference, without regard to other keys. */
-  public Explanation explain(Difference difference) throws IOException {
+  public PossibleCauses explain(Difference difference) throws IOException {
     Inquiry inquiry = new Inquiry(difference, evidence.elections());
     int holderInSync = evidence.tombstones().holderInSync(difference);
     Tombstone tombstone = evidence.tombstones().find(inquiry, holderInSync >= 0);
@@ -76,20 +76,20 @@ public final class CauseSearch {
       // Of equally supported causes, those that need no tombstone come first.
       found.sort(Comparator.comparing(cause -> !cause.isLoss()));
     }
-    return new Explanation(difference, tombstone, found, holderInSync);
+    return new PossibleCauses(difference, tombstone, found, holderInSync);
   }
 
   /**
    * Explains a suspicious key, once for each replica whose last record of the key needs a cause.
    */
-  public List<Explanation> of(int key) throws IOException {
+  public List<PossibleCauses> of(int key) throws IOException {
     return new Keys(acrossKeys).explain(key);
   }
 
   /** Explains the samples of all groups of keys. Call this once, before {@link #of}. */
-  void explainSamples(KeyProgress progress, Consumer<Explanation> into) throws IOException {
+  void explainSamples(KeyProgress progress, Consumer<PossibleCauses> into) throws IOException {
     for (KeyEvaluation key : differing) {
-      List<Explanation> own = byItself(key);
+      List<PossibleCauses> own = byItself(key);
       if (kept.size() < KEPT_SAMPLES) {
         kept.put(key.history.number, own);
       }
@@ -112,11 +112,11 @@ public final class CauseSearch {
     return causes.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
   }
 
-  private List<Explanation> byItself(KeyEvaluation key) throws IOException {
+  private List<PossibleCauses> byItself(KeyEvaluation key) throws IOException {
     if (kept.containsKey(key.history.number)) {
       return kept.get(key.history.number);
     }
-    List<Explanation> all = new ArrayList<>(1);
+    List<PossibleCauses> all = new ArrayList<>(1);
     for (KeyJudgement judgement : CertainJudgements.of(key, evidence.decisions())) {
       all.add(explain(Difference.of(key, judgement, evidence.decisions().assumed())));
     }
@@ -131,11 +131,11 @@ public final class CauseSearch {
       this.revising = revising;
     }
 
-    public List<Explanation> explain(int key) throws IOException {
+    public List<PossibleCauses> explain(int key) throws IOException {
       if (withoutDifference.get(key)) {
         return List.of();
       }
-      List<Explanation> explanations = byItself(evidence.details().evaluation().apply(key));
+      List<PossibleCauses> explanations = byItself(evidence.details().evaluation().apply(key));
       for (CauseAcrossKeys cause : revising) {
         explanations = cause.revise(key, explanations, CauseSearch.this);
       }

@@ -24,7 +24,7 @@ public record Diagnosis(
     OutcomeDecisions outcomes,
     List<LostEnds.LostEnd> ends,
     CauseSearch keys,
-    List<Explanation> doubts,
+    List<PossibleCauses> doubts,
     Set<Integer> assumedPresent) {
   /** Empty if nothing is suspicious. */
   public static Optional<Diagnosis> of(

@@ -16,7 +16,7 @@ import org.logdiff.analysis.diagnosis.transaction.MarkerLoss;
 import org.logdiff.analysis.diagnosis.transaction.TransactionEnd;
 import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.evidence.replica.key.KeyCase;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
@@ -166,7 +166,7 @@ public final class LostEnds {
         : place(loss.replica(), loss.part(), withoutTombstones(loss.candidates(), tombstones));
   }
 
-  private MarkerPlace place(int r, TransactionPart part, Candidates candidates) throws IOException {
+  private MarkerPlace place(int r, TransactionPart part, CandidateOffsets candidates) throws IOException {
     return MarkerPlace.find(
         context.replicas(),
         r,
@@ -176,7 +176,7 @@ public final class LostEnds {
         isPlaceContested(r, part));
   }
 
-  private static Candidates withoutTombstones(Candidates candidates, OffsetRanges tombstones) {
+  private static CandidateOffsets withoutTombstones(CandidateOffsets candidates, OffsetRanges tombstones) {
     if (tombstones.isEmpty()
         || candidates.isCut()
         || candidates.ranges().stream()
@@ -184,7 +184,7 @@ public final class LostEnds {
       return candidates;
     }
     List<OffsetRange> left = OffsetRanges.of(candidates.ranges()).without(tombstones).toList();
-    return left.isEmpty() ? candidates : new Candidates(left, false);
+    return left.isEmpty() ? candidates : new CandidateOffsets(left, false);
   }
 
   /**

@@ -11,7 +11,7 @@ import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
 import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
@@ -55,8 +55,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * @param showsOpen the snapshot that shows the transaction open; null without one
  */
 public record MarkerPlace(
-    Candidates possible,
-    Candidates candidates,
+    CandidateOffsets possible,
+    CandidateOffsets candidates,
     Long offset,
     List<String> assumptions,
     List<Step> steps,
@@ -71,14 +71,14 @@ public record MarkerPlace(
       List<Replica> replicas,
       int lacking,
       TransactionPart part,
-      Candidates candidates,
+      CandidateOffsets candidates,
       boolean isCutOffUnclear,
       boolean isContested)
       throws IOException {
     Replica replica = replicas.get(lacking);
     List<Step> steps = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
-    Candidates remaining = candidates;
+    CandidateOffsets remaining = candidates;
     if (!remaining.isEmpty()) {
       steps.add(
           new Step(
@@ -91,7 +91,7 @@ public record MarkerPlace(
     Replica.SnapshotAt open = isCutOffUnclear ? null : cutOffWhileOpen(replica, part);
     boolean isStopOfOutage = open != null && wasRunningAt(open.offset(), part, replicas);
     if (isStopOfOutage) {
-      Candidates narrowed = remaining.from(open.offset());
+      CandidateOffsets narrowed = remaining.from(open.offset());
       if (!narrowed.isEmpty() && !narrowed.equals(remaining)) {
         steps.add(
             new Step(
@@ -151,7 +151,7 @@ public record MarkerPlace(
    * candidate wrong more often than right.
    */
   public static boolean isProbablyAt(
-      long offset, Candidates candidates, CoordinatorWord.Decision decision, List<Replica> replicas)
+      long offset, CandidateOffsets candidates, CoordinatorWord.Decision decision, List<Replica> replicas)
       throws IOException {
     if (!candidates.beginsWithSingle(offset) || decision.decidedMs().isEmpty()) {
       return false;
@@ -176,7 +176,7 @@ public record MarkerPlace(
 
   /** At an empty control batch, or at a marker, which is taken for the transaction's own. */
   static MarkerPlace at(long offset, String why) {
-    Candidates candidates = new Candidates(List.of(new OffsetRange(offset, offset)), false);
+    CandidateOffsets candidates = new CandidateOffsets(List.of(new OffsetRange(offset, offset)), false);
     return new MarkerPlace(
         candidates,
         candidates,

@@ -61,7 +61,7 @@ final class OpenOutcomes {
   /**
    * @param assumedPresent the replicas that escape a doubt only because nothing shows an outage
    */
-  record Result(List<Explanation> doubts, Set<Integer> assumedPresent) {}
+  record Result(List<PossibleCauses> doubts, Set<Integer> assumedPresent) {}
 
   /**
    * One doubt for each such replica, by the first key that shows it.
@@ -71,7 +71,7 @@ final class OpenOutcomes {
   Result weigh(Set<Integer> certain) throws IOException {
     Set<Integer> named = new HashSet<>(LostEnds.lackingAny(transactions, decisions));
     named.addAll(certain);
-    List<Explanation> doubts = new ArrayList<>();
+    List<PossibleCauses> doubts = new ArrayList<>();
     for (Tried tried : tried()) {
       if (named.size() == context.replicas().size()) {
         return new Result(doubts, Set.of());
@@ -83,7 +83,7 @@ final class OpenOutcomes {
               .forEach(
                   (replica, why) -> {
                     if (named.add(replica)) {
-                      doubts.add(Explanation.ofDoubt(difference, replica, why));
+                      doubts.add(PossibleCauses.ofDoubt(difference, replica, why));
                     }
                   });
         }
@@ -100,8 +100,8 @@ final class OpenOutcomes {
    * Where the cleaner's checkpoint has not passed that record, a tombstone is as likely. A
    * checkpoint proves nothing, since a cleaning can be inherited.
    */
-  private List<Explanation> beyondCleaners(KeyEvaluation key, Set<Integer> named) {
-    List<Explanation> doubts = new ArrayList<>();
+  private List<PossibleCauses> beyondCleaners(KeyEvaluation key, Set<Integer> named) {
+    List<PossibleCauses> doubts = new ArrayList<>();
     AssumedOutcomes assumed = decisions.assumed();
     for (KeyJudgement judgement : key.judgeIfCleanedTo(assumed, this::cleanedTo)) {
       int holder = judgement.replica();
@@ -112,7 +112,7 @@ final class OpenOutcomes {
         if (wasAway(holder, judgement.offset())) {
           named.add(holder);
           doubts.add(
-              Explanation.ofDoubt(
+              PossibleCauses.ofDoubt(
                   Difference.of(key, judgement, assumed), holder, Doubt.MAY_BE_DELETED_EARLIER));
         } else {
           assumePresent(List.of(holder), judgement.offset());
@@ -126,8 +126,8 @@ final class OpenOutcomes {
    * A gap in such an aborted transaction also explains a missing value. If only replicas that were
    * away have the value, a tombstone that they missed explains it as well.
    */
-  private List<Explanation> onlyOnThoseAway(KeyEvaluation key, Set<Integer> named) {
-    List<Explanation> doubts = new ArrayList<>();
+  private List<PossibleCauses> onlyOnThoseAway(KeyEvaluation key, Set<Integer> named) {
+    List<PossibleCauses> doubts = new ArrayList<>();
     AssumedOutcomes assumed = decisions.assumed();
     for (KeyJudgement judgement : key.judgeIfGapsHideNoAbortedRecord(assumed)) {
       Difference difference = Difference.of(key, judgement, assumed);
@@ -138,7 +138,7 @@ final class OpenOutcomes {
           assumePresent(difference.holders().boxed().toList(), judgement.offset());
         } else if (named.add(judgement.replica())) {
           doubts.add(
-              Explanation.ofDoubt(difference, judgement.replica(), Doubt.MAY_BE_DELETED_LATER));
+              PossibleCauses.ofDoubt(difference, judgement.replica(), Doubt.MAY_BE_DELETED_LATER));
         }
       }
     }

@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.diagnosis;
 
 import java.util.List;
 import org.logdiff.analysis.diagnosis.compare.scan.RecordGaps;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
@@ -19,16 +19,16 @@ final class TombstoneGaps {
   /**
    * From one offset to another, both inclusive. Where no other gap remains, a marker has to yield.
    */
-  Candidates within(long from, long to) {
-    Candidates all = gaps.within(from, to, gaps.listedPerKey());
-    Candidates narrowed = without(all, certainMarkers);
+  CandidateOffsets within(long from, long to) {
+    CandidateOffsets all = gaps.within(from, to, gaps.listedPerKey());
+    CandidateOffsets narrowed = without(all, certainMarkers);
     return narrowed.isEmpty() ? all : narrowed;
   }
 
-  private static Candidates without(Candidates candidates, OffsetRanges taken) {
+  private static CandidateOffsets without(CandidateOffsets candidates, OffsetRanges taken) {
     return taken.isEmpty()
         ? candidates
-        : new Candidates(
+        : new CandidateOffsets(
             OffsetRanges.of(candidates.ranges()).without(taken).toList(), candidates.isCut());
   }
 

@@ -9,7 +9,7 @@ import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
 import org.logdiff.analysis.evidence.replica.Replica;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
@@ -37,7 +37,7 @@ import org.logdiff.format.privacy.Shown;
  *
  * <p>One candidate left: that is the offset. Else the set is given; at most 1,000 ranges, of which
  * the last covers all others if there are more. Then the finding says so, and no offset is taken
- * for exact ({@code Candidates}).
+ * for exact ({@code CandidateOffsets}).
  *
  * <p>The offsets of the value's own batch are no candidates, because a batch is replicated whole.
  * They remain if the log has no other gap, so that this rule never rules out a cause. The last stop
@@ -51,9 +51,9 @@ import org.logdiff.format.privacy.Shown;
  * @param assumptions that narrowed the candidates or chose among them
  */
 public record TombstonePlace(
-    Candidates possible,
-    Candidates within,
-    Candidates beyond,
+    CandidateOffsets possible,
+    CandidateOffsets within,
+    CandidateOffsets beyond,
     OptionalLong offset,
     List<String> assumptions,
     List<Step> steps,
@@ -95,8 +95,8 @@ public record TombstonePlace(
     List<Step> steps = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
     long from = above + 1;
-    Candidates all = gaps.within(from, end - 1);
-    Candidates possible = all;
+    CandidateOffsets all = gaps.within(from, end - 1);
+    CandidateOffsets possible = all;
     if (!all.isEmpty()) {
       steps.add(
           new Step(
@@ -109,7 +109,7 @@ public record TombstonePlace(
     Replica.SnapshotAt cutOff =
         isCutOffUnclear ? null : cutOff(replica, orphan.offset(), replicaEnd);
     if (cutOff != null) {
-      Candidates narrowed = gaps.within(Math.max(above + 1, cutOff.offset()), end - 1);
+      CandidateOffsets narrowed = gaps.within(Math.max(above + 1, cutOff.offset()), end - 1);
       if (!narrowed.isEmpty() && !narrowed.equals(all)) {
         all = narrowed;
         from = Math.max(from, cutOff.offset());
@@ -136,7 +136,7 @@ public record TombstonePlace(
         && replicaEnd >= end) {
       long firstOffset = logged.stream().mapToLong(LoggedAbsence::firstOffset).min().orElseThrow();
       long endOffset = logged.stream().mapToLong(LoggedAbsence::endOffset).max().orElseThrow();
-      Candidates narrowed = gaps.within(Math.max(from, firstOffset), Math.min(end, endOffset) - 1);
+      CandidateOffsets narrowed = gaps.within(Math.max(from, firstOffset), Math.min(end, endOffset) - 1);
       if (!narrowed.isEmpty() && !narrowed.equals(all)) {
         all = narrowed;
         from = Math.max(from, firstOffset);
@@ -156,8 +156,8 @@ public record TombstonePlace(
             replica.name() + " missed the tombstone in an outage that the brokers' logs show");
       }
     }
-    Candidates within = gaps.within(from, below - 1);
-    Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1);
+    CandidateOffsets within = gaps.within(from, below - 1);
+    CandidateOffsets beyond = gaps.within(Math.max(from, replicaEnd), end - 1);
     OptionalLong offset = all.only();
     if (undecided.isEmpty()) {
       return new TombstonePlace(possible, within, beyond, offset, assumptions, steps, cutOff);
@@ -182,11 +182,11 @@ public record TombstonePlace(
         cutOff);
   }
 
-  private static Candidates withEach(Candidates candidates, List<Long> offsets) {
+  private static CandidateOffsets withEach(CandidateOffsets candidates, List<Long> offsets) {
     List<OffsetRange> all = new ArrayList<>(candidates.ranges());
     offsets.forEach(offset -> all.add(new OffsetRange(offset, offset)));
     all.sort(Comparator.comparingLong(OffsetRange::first));
-    return new Candidates(OffsetRanges.of(all).toList(), candidates.isCut());
+    return new CandidateOffsets(OffsetRanges.of(all).toList(), candidates.isCut());
   }
 
   /**

@@ -24,7 +24,7 @@ import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 import org.logdiff.analysis.evidence.replica.key.KeyState;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.RecordBatchHeader;
 
@@ -347,7 +347,7 @@ public final class TombstoneSearch {
   }
 
   /** The tombstone may be there still, on the broker of a copy that is not whole. */
-  private boolean isHiddenSomewhere(Candidates places) {
+  private boolean isHiddenSomewhere(CandidateOffsets places) {
     return context.ranges().stream()
         .anyMatch(
             range ->

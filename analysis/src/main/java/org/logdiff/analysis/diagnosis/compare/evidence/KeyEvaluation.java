@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
-import org.logdiff.analysis.diagnosis.compare.scan.KeyHistory;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
+import org.logdiff.analysis.diagnosis.compare.scan.SuspectKeyHistory;
 import org.logdiff.analysis.diagnosis.transaction.MissedEnd;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
@@ -29,7 +29,7 @@ public final class KeyEvaluation {
   /** More than are named: then any producer's can have been the one. */
   public static final int MISSED_ENDS = 4;
 
-  public final KeyHistory history;
+  public final SuspectKeyHistory history;
 
   /** For how many keys of its group this key stands when faults are counted, itself included. */
   public final int weight;
@@ -50,7 +50,7 @@ public final class KeyEvaluation {
   private record MissedAborts(int replica, long offset, int most, List<MissedEnd> ends) {}
 
   KeyEvaluation(
-      KeyHistory history,
+      SuspectKeyHistory history,
       int weight,
       List<ReplicaRange> ranges,
       TransactionLedger ledger,

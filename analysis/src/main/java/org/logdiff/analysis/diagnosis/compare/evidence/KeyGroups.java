@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.diagnosis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyHistories;
-import org.logdiff.analysis.diagnosis.compare.scan.KeyHistory;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
+import org.logdiff.analysis.diagnosis.compare.scan.SuspectKeyHistory;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.LongTable;
@@ -57,7 +57,7 @@ public final class KeyGroups implements AutoCloseable {
   }
 
   /** A key that stands for so many keys of its group, itself included. */
-  record Sample(KeyHistory history, int weight) {}
+  record Sample(SuspectKeyHistory history, int weight) {}
 
   KeyGroups(
       KeyHistories histories, RecordTraits traits, DeletedSegments deleted, ScanRequest request) {

@@ -14,10 +14,10 @@ import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.HashRange;
-import org.logdiff.analysis.evidence.replica.key.KeyFilter;
 import org.logdiff.analysis.evidence.replica.key.KeyNotes;
 import org.logdiff.analysis.evidence.replica.key.KeyTable;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.replica.key.TouchedKeyFilter;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 
@@ -116,7 +116,7 @@ public final class KeySieve {
   public Optional<KeyNotes> notesOfAllRecords() throws IOException {
     if (notedKeys.isKept() && !areAllRecordsNoted) {
       try {
-        noteLeftRecords(KeyFilter.NONE);
+        noteLeftRecords(TouchedKeyFilter.NONE);
       } finally {
         table.close();
       }
@@ -149,13 +149,13 @@ public final class KeySieve {
       return;
     }
 
-    noteLeftRecords(survey.leavesMuch() ? KeyFilter.of(notedKeys) : KeyFilter.NONE);
+    noteLeftRecords(survey.leavesMuch() ? TouchedKeyFilter.of(notedKeys) : TouchedKeyFilter.NONE);
     if (notedKeys.isKept()) {
       notedKeys.forEach(views, suspects.visitors(request.threads()));
     }
   }
 
-  private void noteLeftRecords(KeyFilter wanted) throws IOException {
+  private void noteLeftRecords(TouchedKeyFilter wanted) throws IOException {
     if (!survey.leavingRecords.isEmpty()) {
       walk.walkSome(
           survey.leavingRecords,
@@ -163,7 +163,7 @@ public final class KeySieve {
           scan -> {},
           request.progress().apply("comparing the latest value of each key"));
     }
-    areAllRecordsNoted = wanted == KeyFilter.NONE;
+    areAllRecordsNoted = wanted == TouchedKeyFilter.NONE;
   }
 
   /** In as many rounds as the table's budget wants. */
@@ -173,7 +173,7 @@ public final class KeySieve {
     for (int round = 1; ; round++) {
       if (!table.isEmpty()) {
         table.giveStates(views.count(), request.threads());
-        KeyFilter touched = KeyFilter.of(table);
+        TouchedKeyFilter touched = TouchedKeyFilter.of(table);
         walk.walk(
             () -> new KeyStateScan(table, touched, views),
             scan -> {},

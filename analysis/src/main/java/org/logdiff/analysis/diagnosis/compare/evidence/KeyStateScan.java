@@ -1,9 +1,9 @@
 package org.logdiff.analysis.diagnosis.compare.evidence;
 
-import org.logdiff.analysis.evidence.replica.key.KeyFilter;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.KeyTable;
 import org.logdiff.analysis.evidence.replica.key.KeyUpdates;
+import org.logdiff.analysis.evidence.replica.key.TouchedKeyFilter;
 import org.logdiff.analysis.evidence.replica.key.TouchedKeys;
 import org.logdiff.analysis.evidence.replica.walk.Alignment;
 import org.logdiff.analysis.evidence.replica.walk.QuietScan;
@@ -24,7 +24,7 @@ final class KeyStateScan extends QuietScan {
   private long askedProducer;
   private long answer;
 
-  KeyStateScan(KeyTable table, KeyFilter touched, KeyViews views) {
+  KeyStateScan(KeyTable table, TouchedKeyFilter touched, KeyViews views) {
     keys = new TouchedKeys(new KeyUpdates(table), touched);
     this.views = views;
   }

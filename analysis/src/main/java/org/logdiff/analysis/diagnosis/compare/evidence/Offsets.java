@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.evidence;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** Offsets as they stand in sentences. */
@@ -21,7 +21,7 @@ public final class Offsets {
   }
 
   /** As of a list, and that it was cut, if so. */
-  public static String text(Candidates candidates) {
+  public static String text(CandidateOffsets candidates) {
     return text(candidates.ranges())
         + (candidates.isCut()
             ? " (the last range covers many gaps and the records between them)"

@@ -31,7 +31,7 @@ import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.replica.ByProducer;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.listing.Outcome;
@@ -376,7 +376,7 @@ public final class PartitionTransactions implements Outcomes {
   }
 
   /** Where the end of a part can have been: gaps after its data, before what follows. */
-  public Candidates endCandidates(TransactionPart part, int most) {
+  public CandidateOffsets endCandidates(TransactionPart part, int most) {
     long before =
         part.nextOffset() == Long.MAX_VALUE
             ? ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0)
@@ -388,7 +388,7 @@ public final class PartitionTransactions implements Outcomes {
    * As {@link #endCandidates}, but also after later parts of the same: under the older protocol one
    * end may have been that of several parts.
    */
-  public Candidates endCandidatesOfWhole(TransactionPart part, int most) {
+  public CandidateOffsets endCandidatesOfWhole(TransactionPart part, int most) {
     ProducerTransaction transaction = ledger.transactionOf(part);
     long next = transaction.end().map(TransactionEnd::offset).orElse(transaction.nextOffset());
     long before =

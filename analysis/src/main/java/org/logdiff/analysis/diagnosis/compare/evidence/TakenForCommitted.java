@@ -18,7 +18,7 @@ import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
@@ -113,7 +113,7 @@ final class TakenForCommitted {
   }
 
   private long lastHidden(TransactionPart part, int replica) {
-    Candidates missing = missingWithin(part, replica);
+    CandidateOffsets missing = missingWithin(part, replica);
     List<OffsetRange> possible =
         missing.isCut()
             ? missing.ranges()
@@ -135,7 +135,7 @@ final class TakenForCommitted {
         && isOpenQuestion(replica, part);
   }
 
-  private Candidates missingWithin(TransactionPart part, int replica) {
+  private CandidateOffsets missingWithin(TransactionPart part, int replica) {
     long to =
         transactions
             .loss(part, replica)
@@ -158,7 +158,7 @@ final class TakenForCommitted {
       provenAborted.computeIfAbsent(replica, r -> new ArrayList<>()).add(part);
     }
     lastHidden.put(Map.entry(part, replica), -1L);
-    Candidates missing = missingWithin(part, replica);
+    CandidateOffsets missing = missingWithin(part, replica);
 
     if (!missing.isEmpty() && !missing.isCut()) {
       List<OffsetRange> all = missing.ranges();

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -135,19 +135,19 @@ public final class AbsencesOfLoss {
             && finding.fault().event() == LifeEvent.AWAY
             && !absences.isEmpty()
             && absences.get(0).isMadeAnew();
-    Detail detail =
+    FindingDetail detail =
         finding
             .detail()
-            .with(Detail.Fact.MAY_BE_OTHER_OUTAGE, mayBeOther)
-            .with(Detail.Fact.OTHER_OUTAGES_ARE_SHORT, mayBeOther && !mayBeOtherLong)
+            .with(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE, mayBeOther)
+            .with(FindingDetail.Fact.OTHER_OUTAGES_ARE_SHORT, mayBeOther && !mayBeOtherLong)
             .with(
-                Detail.Fact.OUTAGE_MAY_BEGIN_EARLIER,
+                FindingDetail.Fact.OUTAGE_MAY_BEGIN_EARLIER,
                 !inOrder.isEmpty() && inOrder.get(0).isLeftBefore())
             .with(
-                Detail.Fact.OUTAGE_MAY_END_LATER,
+                FindingDetail.Fact.OUTAGE_MAY_END_LATER,
                 !inOrder.isEmpty() && inOrder.get(inOrder.size() - 1).isBackLater())
             .with(
-                Detail.Fact.MAY_BE_COPIED,
+                FindingDetail.Fact.MAY_BE_COPIED,
                 r >= 0
                     && (absences.isEmpty()
                         || absences.stream().skip(1).anyMatch(ClusterWord.Absence::isMadeAnew)

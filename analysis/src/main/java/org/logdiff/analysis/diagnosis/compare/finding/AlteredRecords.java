@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.Lineage;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.RecordVersions;
@@ -119,7 +119,7 @@ record AlteredRecords(PartitionContext context) {
                 .map(any -> "the replicas that agree have not copied the damage from each other")
                 .stream()
                 .toList())
-        .detail(Detail.of(Detail.Fact.SURVIVES_TRUNCATION, Detail.Fact.RECORD_IS_ALTERED))
+        .detail(FindingDetail.of(FindingDetail.Fact.SURVIVES_TRUNCATION, FindingDetail.Fact.RECORD_IS_ALTERED))
         .reasoning(
             List.of(
                 new Step(

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseWords;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCause;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Support;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedTombstone;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
@@ -28,7 +28,7 @@ record Alternatives(PartitionContext context) {
    * Empty if the finding has only one possible cause. Otherwise the finding's own cause comes
    * first, except that an incomplete copy must be checked before all else.
    */
-  List<Reading> of(Explanation explanation, PossibleCause reported) {
+  List<Reading> of(PossibleCauses explanation, PossibleCause reported) {
     String own = context.name(reported.replica());
     List<Integer> alsoBlamed =
         explanation.reported().stream()
@@ -59,7 +59,7 @@ record Alternatives(PartitionContext context) {
   }
 
   /** The causes of a disputed value, each with the name of its replica. */
-  List<Reading> ofAll(List<Explanation> explanations) {
+  List<Reading> ofAll(List<PossibleCauses> explanations) {
     return explanations.stream()
         .flatMap(
             each ->
@@ -73,7 +73,7 @@ record Alternatives(PartitionContext context) {
   }
 
   /** A copy that has left out a segment looks like a broker that has lost it. */
-  private Optional<Reading> ofCopy(Explanation explanation) {
+  private Optional<Reading> ofCopy(PossibleCauses explanation) {
     return explanation.causes().stream()
         .filter(cause -> cause.event() instanceof LostRange.Event lost && lost.endsWithSegment())
         .map(cause -> context.replicas().get(cause.replica()))
@@ -114,7 +114,7 @@ record Alternatives(PartitionContext context) {
     return List.of(isPlain ? new Reading(plain.kind(), null, assumptions, plain.faults()) : plain);
   }
 
-  private static Reading at(FindingKind kind, Candidates place, List<String> assumptions) {
+  private static Reading at(FindingKind kind, CandidateOffsets place, List<String> assumptions) {
     return new Reading(
         kind,
         null,

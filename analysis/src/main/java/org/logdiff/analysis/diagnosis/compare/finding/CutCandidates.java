@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.List;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.NotExamined;
 
 /** Says that a list of candidates was cut, so that nobody takes its last ranges for gaps. */
@@ -13,7 +13,7 @@ final class CutCandidates {
    *
    * @param what was at one of them
    */
-  static void note(List<NotExamined> notes, Candidates candidates, String replica, String what) {
+  static void note(List<NotExamined> notes, CandidateOffsets candidates, String replica, String what) {
     if (candidates.isCut()) {
       notes.add(
           new NotExamined(

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
@@ -103,12 +103,12 @@ final class DamageFindings {
                         isTorn)))
         .among(null, blocking.stream().toList())
         .detail(
-            Detail.NONE
-                .with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
+            FindingDetail.NONE
+                .with(FindingDetail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
                 .with(
-                    Detail.Fact.CUT_IN_RUNNING_COPY,
+                    FindingDetail.Fact.CUT_IN_RUNNING_COPY,
                     !ifCut.isEmpty() && replica.copy().mayHaveRun())
-                .with(Detail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
+                .with(FindingDetail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
         .reasoning(steps)
         .effects(
             List.of(

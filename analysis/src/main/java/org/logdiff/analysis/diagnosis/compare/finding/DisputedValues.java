@@ -3,11 +3,11 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OffsetShortage;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.CleanedPastHighWatermark;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.RestoredReplica;
@@ -43,7 +43,7 @@ final class DisputedValues {
     this.transactions = transactions;
   }
 
-  Finding finding(Explanation dispute, List<Reading> readings) throws IOException {
+  Finding finding(PossibleCauses dispute, List<Reading> readings) throws IOException {
     Difference value = dispute.difference();
     KeyEvaluation key = value.key();
     long offset = value.offset();
@@ -59,7 +59,7 @@ final class DisputedValues {
             subject(holders, "has", "have") + " a value of the key at " + offset,
             null));
     steps.add(new Step(Confidence.OBSERVED, sides.against, null));
-    Explanation.Count count = dispute.count();
+    PossibleCauses.Count count = dispute.count();
     if (count != null) {
       steps.add(new Step(Confidence.DERIVED, inWords(count.shortage()), TooFewOffsets.RULE));
     }
@@ -83,11 +83,11 @@ final class DisputedValues {
                 .toPicture())
         .build()
         .withDetail(
-            Detail.NONE
-                .with(Detail.Fact.NO_CAUSE_FITS, noCauseFits(dispute))
-                .with(Detail.Fact.TOO_FEW_OFFSETS, count != null)
+            FindingDetail.NONE
+                .with(FindingDetail.Fact.NO_CAUSE_FITS, noCauseFits(dispute))
+                .with(FindingDetail.Fact.TOO_FEW_OFFSETS, count != null)
                 .with(
-                    Detail.Fact.PROBABLY_NOT_DELETED,
+                    FindingDetail.Fact.PROBABLY_NOT_DELETED,
                     count != null && count.isProbablyNotDeleted()));
   }
 
@@ -105,11 +105,11 @@ final class DisputedValues {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
-  private static boolean noCauseFits(Explanation dispute) {
+  private static boolean noCauseFits(PossibleCauses dispute) {
     return dispute.has(RestoredReplica.Event.class) && !dispute.has(LostRange.Event.class);
   }
 
-  private static String whyOpen(Explanation dispute) {
+  private static String whyOpen(PossibleCauses dispute) {
     if (dispute.count() != null) {
       return "too few offsets are empty for all such keys to have been deleted";
     }

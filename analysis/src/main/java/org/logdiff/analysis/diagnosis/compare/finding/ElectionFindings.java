@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.Election;
 import org.logdiff.analysis.diagnosis.assess.ElectionForecast;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.start.ElectionHazard;
@@ -182,7 +182,7 @@ public record ElectionFindings(
                     Confidence.DERIVED,
                     "such a replica has all committed records, so only producers with acks=1 got an acknowledgement for these",
                     "5.4")))
-        .detail(Detail.of(Detail.Fact.AWAITS_ELECTION))
+        .detail(FindingDetail.of(FindingDetail.Fact.AWAITS_ELECTION))
         .build();
   }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
@@ -151,7 +151,7 @@ public final class InheritedOpenFindings {
                 ? Confidence.INFERRED
                 : Confidence.DERIVED)
         .among(offset, loss.candidates().ranges())
-        .detail(Detail.of(LossDetail.among(loss.candidates())))
+        .detail(FindingDetail.of(LossDetail.among(loss.candidates())))
         .producerId(loss.open().producerId())
         .reasoning(steps(loss, replica, reopened))
         .assumptions(assumptions(loss, replica, reopened))

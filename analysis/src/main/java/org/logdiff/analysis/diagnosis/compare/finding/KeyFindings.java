@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.TombstonePlace;
@@ -18,7 +18,7 @@ import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -144,7 +144,7 @@ public final class KeyFindings {
     TombstonePlace place = gone.place();
     CutCandidates.note(
         notes,
-        new Candidates(place.candidates(), place.isCut()),
+        new CandidateOffsets(place.candidates(), place.isCut()),
         replica.name(),
         areMany ? "the tombstones" : "the tombstone of the value at offset " + judgement.offset());
     FindingKind kind = gone.kind();
@@ -298,9 +298,9 @@ public final class KeyFindings {
         .producerId(key.producerAt(judgement.offset()));
   }
 
-  private static Detail detail(KeyEvaluation key, KeyJudgement judgement) {
-    return Detail.NONE.with(
-        Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION, hasUndecidedValueAbove(key, judgement.offset()));
+  private static FindingDetail detail(KeyEvaluation key, KeyJudgement judgement) {
+    return FindingDetail.NONE.with(
+        FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION, hasUndecidedValueAbove(key, judgement.offset()));
   }
 
   /** Once its transaction turns out committed, such a value is the key's good one. */

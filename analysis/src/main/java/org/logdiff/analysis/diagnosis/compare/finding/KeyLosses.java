@@ -17,7 +17,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyProgress;
@@ -195,10 +195,10 @@ final class KeyLosses {
    * Those of all examples, by offset. Each of thousands of markers can have examples, so most are
    * made when they are read.
    */
-  List<Explanation> explanations() throws IOException {
-    List<List<Explanation>> all = new ArrayList<>();
+  List<PossibleCauses> explanations() throws IOException {
+    List<List<PossibleCauses>> all = new ArrayList<>();
     for (int key : examples.keySet()) {
-      List<Explanation> own = search.of(key);
+      List<PossibleCauses> own = search.of(key);
       all.add(
           all.size() < request.listing().options().fewTransactions()
               ? own
@@ -207,7 +207,7 @@ final class KeyLosses {
     return LazyList.concat(all);
   }
 
-  private List<Explanation> explainAgain(int key) {
+  private List<PossibleCauses> explainAgain(int key) {
     try {
       return search.of(key);
     } catch (IOException e) {
@@ -216,14 +216,14 @@ final class KeyLosses {
   }
 
   /** For how many keys an example stands, itself included. */
-  int keysOf(Explanation example) {
+  int keysOf(PossibleCauses example) {
     return examples.get(example.difference().key().history.number);
   }
 
   private Causes causesOf(int key) throws IOException {
     List<List<Object>> causes = new ArrayList<>();
     boolean isDeletion = false;
-    for (Explanation each : search.of(key)) {
+    for (PossibleCauses each : search.of(key)) {
       isDeletion |=
           each.best().event() instanceof ReplicaEvent.Deletion
               && !each.isDisputed()

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.compare.evidence.Outages;
@@ -52,7 +52,7 @@ final class LoggedSteps {
             .sorted(Comparator.comparing(absence -> !isNamed(absence, finding)))
             .limit(ABSENCES_CITED)
             .toList();
-    List<Detail.Citation> citations = new ArrayList<>();
+    List<FindingDetail.Citation> citations = new ArrayList<>();
     List<TimelineEntry> timeline = new ArrayList<>(finding.timeline());
     for (LoggedAbsence absence : absences) {
       cite(absence.left(), "the replica is out of the ISR", citations);
@@ -87,9 +87,9 @@ final class LoggedSteps {
                     range.last() >= absence.firstOffset() && range.first() < absence.endOffset());
   }
 
-  private static void cite(LogLine line, String shows, List<Detail.Citation> citations) {
+  private static void cite(LogLine line, String shows, List<FindingDetail.Citation> citations) {
     if (line != null) {
-      citations.add(new Detail.Citation(line.file(), line.number(), shows));
+      citations.add(new FindingDetail.Citation(line.file(), line.number(), shows));
     }
   }
 
@@ -102,7 +102,7 @@ final class LoggedSteps {
       Finding finding,
       LoggedAbsence absence,
       List<TimelineEntry> timeline,
-      List<Detail.Citation> citations)
+      List<FindingDetail.Citation> citations)
       throws IOException {
     OptionalLong retentionMs =
         context

@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.evidence.config.ConfigKey;
@@ -29,7 +29,7 @@ public record LostCommittedEnds(
     return findings.stream()
         .map(each -> each.kind() == FindingKind.TORN_TAIL ? marked(each) : each)
         .filter(
-            each -> !each.detail().has(Detail.Fact.LOST_COMMITTED_END) || told.add(each.summary()))
+            each -> !each.detail().has(FindingDetail.Fact.LOST_COMMITTED_END) || told.add(each.summary()))
         .toList();
   }
 
@@ -59,13 +59,13 @@ public record LostCommittedEnds(
         || !(isLostOnAll || mayBeElected(replica))) {
       return torn;
     }
-    Detail detail = torn.detail().with(Detail.Fact.LOST_COMMITTED_END, true);
+    FindingDetail detail = torn.detail().with(FindingDetail.Fact.LOST_COMMITTED_END, true);
     if (copying == Copying.MAY_EXPLAIN) {
       return torn.withSummary(
               "the high watermark checkpoint of %s is ahead of its log, by %s"
                   .formatted(
                       replica.name(), Offsets.named(new OffsetRange(endOffset, highWatermark - 1))))
-          .withDetail(detail.with(Detail.Fact.MAY_BE_OF_RUNNING_COPY, true));
+          .withDetail(detail.with(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY, true));
     }
     String own =
         "%s lacks %s, below its checkpointed high watermark"
@@ -84,6 +84,6 @@ public record LostCommittedEnds(
                     + "; "
                     + own
                 : own)
-        .withDetail(detail.with(Detail.Fact.END_LOST_ON_ALL, isLostOnAll));
+        .withDetail(detail.with(FindingDetail.Fact.END_LOST_ON_ALL, isLostOnAll));
   }
 }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
@@ -44,10 +44,10 @@ public final class LostTransactions {
    *
    * @param count of all those keys, of which some are given
    */
-  static Detail withoutRecords(LossDetail loss, Collection<Difference> some, int count) {
+  static FindingDetail withoutRecords(LossDetail loss, Collection<Difference> some, int count) {
     LossDetail.Keys keys =
         LossDetail.Keys.of(some.stream().map(each -> each.key().history.key()), true);
-    return Detail.of(Detail.Fact.TRANSACTION_IS_GONE)
+    return FindingDetail.of(FindingDetail.Fact.TRANSACTION_IS_GONE)
         .with(
             loss.with(
                 count <= some.size()
@@ -119,7 +119,7 @@ public final class LostTransactions {
         .map(data -> new TransactionKeys.Data(finding.producerId(), data));
   }
 
-  private Detail detail(Finding finding, Map<TransactionKeys.Data, LossDetail.Keys> keys) {
+  private FindingDetail detail(Finding finding, Map<TransactionKeys.Data, LossDetail.Keys> keys) {
     long producerId = finding.producerId();
     LossDetail loss =
         finding
@@ -129,6 +129,6 @@ public final class LostTransactions {
     return finding
         .detail()
         .with(unreadData(finding).map(keys::get).map(loss::with).orElse(loss))
-        .with(Detail.Fact.COORDINATOR_LOG_NOT_GIVEN, coordinator.mayBeElsewhere(producerId));
+        .with(FindingDetail.Fact.COORDINATOR_LOG_NOT_GIVEN, coordinator.mayBeElsewhere(producerId));
   }
 }

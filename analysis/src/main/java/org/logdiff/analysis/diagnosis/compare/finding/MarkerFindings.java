@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -181,7 +181,7 @@ public final class MarkerFindings {
     if (place.showsOpen() != null) {
       exhibits.snapshot(replica, place.showsOpen(), "shows the transaction open");
     }
-    Detail detail = detail(kind.kind(), part, loss.replica(), place);
+    FindingDetail detail = detail(kind.kind(), part, loss.replica(), place);
     boolean isObserved = loss.row() == MarkerCase.MARKER_ELSEWHERE && loss.isExact();
     return new FindingBuilder(
             kind.kind(),
@@ -216,7 +216,7 @@ public final class MarkerFindings {
         .build();
   }
 
-  private Detail detail(FindingKind kind, TransactionPart part, int replica, MarkerPlace place) {
+  private FindingDetail detail(FindingKind kind, TransactionPart part, int replica, MarkerPlace place) {
     ProducerEvent.Kind own = transactions.ownOutcome(replica, part).orElse(null);
     boolean isNeeded = KindMeaning.of(kind).isOfReplicaBehind();
     boolean isAborted =
@@ -231,7 +231,7 @@ public final class MarkerFindings {
             .filter(each -> decisions.settled(part).equals(Optional.of(each.isCommit())))
             .map(CoordinatorWord.Decision::decidedMs)
             .orElse(OptionalLong.empty());
-    return Detail.of(
+    return FindingDetail.of(
             LossDetail.among(place.possible())
                 .decidedAt(decidedMs)
                 .with(effects.removedValues(part, replica)))
@@ -342,7 +342,7 @@ public final class MarkerFindings {
       }
       readings.addAll(kinds.tombstoneReadings(part, r, !isCommit));
     }
-    Detail detail = detail(kind, part, r, place);
+    FindingDetail detail = detail(kind, part, r, place);
     return new FindingBuilder(
             kind,
             context.fingerprint(kind, replica, null, part.firstOffset()),
@@ -371,7 +371,7 @@ public final class MarkerFindings {
   }
 
   private static String summary(
-      FindingKind kind, Detail detail, String replica, TransactionPart part, Long offset) {
+      FindingKind kind, FindingDetail detail, String replica, TransactionPart part, Long offset) {
     String marker = MarkerKinds.marker(Lack.of(KindTable.of(kind), detail));
     String transaction =
         " for "

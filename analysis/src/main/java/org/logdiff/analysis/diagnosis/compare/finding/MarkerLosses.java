@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -146,7 +146,7 @@ final class MarkerLosses {
         && finding.replica() != null
         && finding.fault() != null
         && !finding.fault().records().isEmpty()
-        && !finding.detail().has(Detail.Fact.OPEN_ON_ALL_REPLICAS);
+        && !finding.detail().has(FindingDetail.Fact.OPEN_ON_ALL_REPLICAS);
   }
 
   private Predicate<String> withAliases(LossOptions.Choice choice) {

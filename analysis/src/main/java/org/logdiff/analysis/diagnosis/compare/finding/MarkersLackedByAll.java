@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
 import org.logdiff.analysis.diagnosis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;

@@ -12,7 +12,7 @@ import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.diagnosis.transaction.MissedEnd;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -62,9 +62,9 @@ public final class MisledCleanerFindings {
             ? first.key().everyMissedAbort(abort.replica(), first.offset())
             : List.of(abort);
     List<Long> producers = aborts.stream().map(MissedEnd::producerId).distinct().sorted().toList();
-    Candidates places =
+    CandidateOffsets places =
         aborts.isEmpty()
-            ? new Candidates(
+            ? new CandidateOffsets(
                 List.of(new OffsetRange(first.offset() + 1, replica.logEndOffset() - 1)), true)
             : places(aborts, first.offset());
     Exhibits exhibits = new Exhibits();
@@ -152,19 +152,19 @@ public final class MisledCleanerFindings {
             "5.1 c'"));
   }
 
-  private Candidates places(List<MissedEnd> aborts, long value) {
-    List<Candidates> ofEach = aborts.stream().map(abort -> places(abort, value)).toList();
-    return new Candidates(
+  private CandidateOffsets places(List<MissedEnd> aborts, long value) {
+    List<CandidateOffsets> ofEach = aborts.stream().map(abort -> places(abort, value)).toList();
+    return new CandidateOffsets(
         OffsetRanges.of(ofEach.stream().flatMap(each -> each.ranges().stream()).toList()).toList(),
-        ofEach.stream().anyMatch(Candidates::isCut));
+        ofEach.stream().anyMatch(CandidateOffsets::isCut));
   }
 
   /** Where the ABORT was: where others have it, or where nobody has a batch above its data. */
-  private Candidates places(MissedEnd abort, long value) {
+  private CandidateOffsets places(MissedEnd abort, long value) {
     if (!abort.isEndGone()) {
-      return new Candidates(List.of(new OffsetRange(abort.before(), abort.before())), false);
+      return new CandidateOffsets(List.of(new OffsetRange(abort.before(), abort.before())), false);
     }
-    Candidates gaps =
+    CandidateOffsets gaps =
         transactions
             .ledger()
             .gapsBetween(Math.max(value, abort.after()), abort.before(), CANDIDATES);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -193,11 +193,11 @@ public final class MissingBeginnings {
                     List.of(replica.name()),
                     null)))
         .detail(
-            Detail.NONE
-                .with(Detail.Fact.FIRST_FILES_MAY_BE_UNCOPIED, mayLackFiles)
-                .with(Detail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
-                .with(Detail.Fact.RETENTION_MAY_BE_RAISED, gap.proof() == Proof.WITHOUT_HISTORY)
-                .with(Detail.Fact.REFUSES_DELETE_RECORDS, gap.retention().refusesDeleteRecords()))
+            FindingDetail.NONE
+                .with(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED, mayLackFiles)
+                .with(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
+                .with(FindingDetail.Fact.RETENTION_MAY_BE_RAISED, gap.proof() == Proof.WITHOUT_HISTORY)
+                .with(FindingDetail.Fact.REFUSES_DELETE_RECORDS, gap.retention().refusesDeleteRecords()))
         .exhibits(
             new Exhibits()
                 .batch(

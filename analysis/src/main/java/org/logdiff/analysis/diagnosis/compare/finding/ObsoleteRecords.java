@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -68,7 +68,7 @@ final class ObsoleteRecords {
       return finding;
     }
     return finding
-        .withDetail(finding.detail().with(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS, true))
+        .withDetail(finding.detail().with(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS, true))
         .withEffects(
             finding.effects().stream()
                 .map(each -> hidesData(each) ? harmless(each) : each)

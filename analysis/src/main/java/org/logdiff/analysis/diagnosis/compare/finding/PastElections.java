@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.Leadership;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -130,8 +130,8 @@ final class PastElections {
                         .formatted(line.place(), follower, lost.last() + 1),
                     "5.4")))
         .detail(
-            Detail.NONE.citing(
-                List.of(new Detail.Citation(line.file(), line.number(), "the truncation"))))
+            FindingDetail.NONE.citing(
+                List.of(new FindingDetail.Citation(line.file(), line.number(), "the truncation"))))
         .build();
   }
 
@@ -152,7 +152,7 @@ final class PastElections {
                         .formatted(leader, election.leaderEpoch()),
                     "5.4")))
         .exhibits(List.of(election.at().exhibit("the election")))
-        .detail(Detail.of(Detail.Fact.ELECTED_WITH_EMPTY_DISK))
+        .detail(FindingDetail.of(FindingDetail.Fact.ELECTED_WITH_EMPTY_DISK))
         .build();
   }
 
@@ -224,11 +224,11 @@ final class PastElections {
         .exhibits(
             line.isPresent() ? List.of() : List.of(election.at().exhibit("the unclean election")))
         .detail(
-            Detail.NONE.citing(
+            FindingDetail.NONE.citing(
                 line
                     .map(
                         shown ->
-                            new Detail.Citation(
+                            new FindingDetail.Citation(
                                 shown.file(), shown.number(), "the unclean election"))
                     .stream()
                     .toList()))

@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedMarkerWords;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -48,7 +48,7 @@ record SkippedMarkerReadings(PartitionEvidence evidence) {
     readings.addAll(others);
     Finding withOthers = finding.with(readings);
     return mayBeRight
-        ? withOthers.withDetail(finding.detail().without(Detail.Fact.MISSING_UNDER_EVERY_CAUSE))
+        ? withOthers.withDetail(finding.detail().without(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE))
         : withOthers;
   }
 

@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.TakenForAborted;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
@@ -13,7 +13,7 @@ import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -48,10 +48,10 @@ final class TakenForAbortedFindings {
       throws IOException {
     Replica replica = context.replicas().get(judgement.replica());
     TransactionPart part = taken.part();
-    Candidates candidates =
+    CandidateOffsets candidates =
         taken
             .end()
-            .map(end -> new Candidates(List.of(new OffsetRange(end.offset(), end.offset())), false))
+            .map(end -> new CandidateOffsets(List.of(new OffsetRange(end.offset(), end.offset())), false))
             .orElse(transactions.endCandidates(part, CANDIDATES));
     CutCandidates.note(notes, candidates, replica.name(), "the marker");
     OffsetRange data = new OffsetRange(part.firstOffset(), part.lastOffset());
@@ -106,7 +106,7 @@ final class TakenForAbortedFindings {
             candidates.only().isPresent() ? candidates.only().getAsLong() : null,
             candidates.ranges())
         .producerId(part.producerId())
-        .detail(Detail.of(LossDetail.among(candidates)))
+        .detail(FindingDetail.of(LossDetail.among(candidates)))
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(new KeyView(key, context, transactions).effects())

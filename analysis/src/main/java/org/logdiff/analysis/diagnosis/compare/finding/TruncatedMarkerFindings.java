@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -107,7 +107,7 @@ record TruncatedMarkerFindings(
         .effects(List.of(MarkerEffects.pinned(context, r)))
         .exhibits(exhibits.toList())
         .readings(Boolean.FALSE.equals(loss.isCommit()) ? List.of() : readings(kind, others))
-        .detail(Detail.NONE.with(Detail.Fact.MISSING_UNDER_EVERY_CAUSE, loss.isProven()))
+        .detail(FindingDetail.NONE.with(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE, loss.isProven()))
         .build();
   }
 

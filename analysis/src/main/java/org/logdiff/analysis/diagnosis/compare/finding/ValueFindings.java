@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Doubt;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCause;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedAbort;
@@ -57,7 +57,7 @@ final class ValueFindings {
    *
    * @param keys how many keys the difference stands for, its own included
    */
-  record Case(Explanation explanation, PossibleCause cause, int keys) {
+  record Case(PossibleCauses explanation, PossibleCause cause, int keys) {
     Difference difference() {
       return explanation.difference();
     }
@@ -88,12 +88,12 @@ final class ValueFindings {
   /**
    * @param keys for how many keys an explanation stands
    */
-  List<Finding> of(List<Explanation> explanations, ToIntFunction<Explanation> keys)
+  List<Finding> of(List<PossibleCauses> explanations, ToIntFunction<PossibleCauses> keys)
       throws IOException {
-    Map<Long, List<Explanation>> disputes = new LinkedHashMap<>();
+    Map<Long, List<PossibleCauses>> disputes = new LinkedHashMap<>();
     Map<Object, List<Place>> byCause = new LinkedHashMap<>();
     for (int i = 0; i < explanations.size(); i++) {
-      Explanation explanation = explanations.get(i);
+      PossibleCauses explanation = explanations.get(i);
       if (explanation.isDisputed()) {
         disputes
             .computeIfAbsent(explanation.difference().offset(), offset -> new ArrayList<>())
@@ -124,7 +124,7 @@ final class ValueFindings {
     for (List<Place> places : byCause.values()) {
       List<Case> cases = new ArrayList<>();
       for (Place place : places) {
-        Explanation explanation = explanations.get(place.explanation);
+        PossibleCauses explanation = explanations.get(place.explanation);
         cases.add(
             new Case(
                 explanation,
@@ -133,7 +133,7 @@ final class ValueFindings {
       }
       findings.accept(finding(cases, tombstones));
     }
-    for (List<Explanation> dispute : disputes.values()) {
+    for (List<PossibleCauses> dispute : disputes.values()) {
       findings.accept(
           new DisputedValues(context, transactions)
               .finding(dispute.get(0), alternatives.ofAll(dispute)));
@@ -155,8 +155,8 @@ final class ValueFindings {
           PossibleCause cause =
               new PossibleCause(
                   reported.cause.replica(), reported.cause.support(), other.getValue());
-          Explanation instead =
-              new Explanation(
+          PossibleCauses instead =
+              new PossibleCauses(
                   reported.difference(),
                   reported.explanation.tombstone(),
                   reported.explanation.causes().stream()
@@ -179,7 +179,7 @@ final class ValueFindings {
   }
 
   /** The causes for which a key shares a finding with other keys. */
-  static List<Object> sharedCauses(Explanation explanation) {
+  static List<Object> sharedCauses(PossibleCauses explanation) {
     return explanation.isDisputed()
         ? List.of()
         : explanation.reported().stream().flatMap(cause -> cause.sharedFinding().stream()).toList();
@@ -235,7 +235,7 @@ final class ValueFindings {
         .finding(event, cases.stream().map(Case::difference).toList(), all);
   }
 
-  private void note(Explanation explanation, PossibleCause cause, int keys) {
+  private void note(PossibleCauses explanation, PossibleCause cause, int keys) {
     if (cause.event() instanceof Doubt doubt) {
       doubt
           .note(

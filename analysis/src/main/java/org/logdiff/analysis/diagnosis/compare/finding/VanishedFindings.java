@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.MarkerPlace;
@@ -17,7 +17,7 @@ import org.logdiff.analysis.diagnosis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.diagnosis.transaction.VanishedTransaction;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -102,7 +102,7 @@ public final class VanishedFindings {
     AbortedTxn own = indexes.own().entry();
     long othersFirst = indexes.others().entry().firstOffset();
     String witness = context.name(indexes.other());
-    Candidates places =
+    CandidateOffsets places =
         transactions
             .ledger()
             .placesOfCommit(own.producerId(), own.firstOffset(), othersFirst, CANDIDATES);
@@ -254,7 +254,7 @@ public final class VanishedFindings {
     Replica replica = context.replicas().get(transaction.replica());
     CoordinatorWord.Decision decision = transaction.decision().orElseThrow();
     OffsetRange data = new OffsetRange(transaction.firstOffset(), transaction.lastOffset());
-    Candidates candidates =
+    CandidateOffsets candidates =
         transactions
             .ledger()
             .placesOfCommit(
@@ -337,9 +337,9 @@ public final class VanishedFindings {
         .timeline(Timeline.ofDecision(decision));
   }
 
-  private Detail detail(LossDetail loss, List<Difference> keys) {
+  private FindingDetail detail(LossDetail loss, List<Difference> keys) {
     return LostTransactions.withoutRecords(loss, keyCount == 0 ? List.of() : keys, keyCount)
-        .with(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS, hasRivals);
+        .with(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS, hasRivals);
   }
 
   private String counted() {

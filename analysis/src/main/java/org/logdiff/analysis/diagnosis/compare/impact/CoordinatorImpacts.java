@@ -35,7 +35,7 @@ final class CoordinatorImpacts {
 
   private final ExaminedPartition partition;
   private final KeyDecoder keys;
-  private final List<Loss> losses;
+  private final List<ReplicaLoss> losses;
 
   /** Places of the replicas: those that are right first, then those with fewer losses. */
   private final List<Integer> soundestFirst;
@@ -43,7 +43,7 @@ final class CoordinatorImpacts {
   /** Per replica, for the current round. */
   private final List<TouchedOwners> touched = new ArrayList<>();
 
-  private final List<CoordinatorState> states = new ArrayList<>();
+  private final List<LoadedCoordinator> states = new ArrayList<>();
 
   /** Replicas of which not everything could be read. */
   private final Set<Integer> damaged = new HashSet<>();
@@ -55,7 +55,7 @@ final class CoordinatorImpacts {
    * @param right names of the replicas that nothing speaks against
    */
   CoordinatorImpacts(
-      ExaminedPartition partition, KeyDecoder keys, List<Loss> losses, List<String> right) {
+      ExaminedPartition partition, KeyDecoder keys, List<ReplicaLoss> losses, List<String> right) {
     this.partition = partition;
     this.keys = keys;
     this.losses = losses;
@@ -115,7 +115,7 @@ final class CoordinatorImpacts {
     }
   }
 
-  private void compare(Loss loss, ImpactLists into) {
+  private void compare(ReplicaLoss loss, ImpactLists into) {
     TouchedOwners own = touched.get(loss.replica());
     own.all()
         .forEach(
@@ -151,7 +151,7 @@ final class CoordinatorImpacts {
     impacts.forEach(each -> into.add(difference.touched().rank(), each));
   }
 
-  private List<Impact> ofHashedKeys(Loss loss) {
+  private List<Impact> ofHashedKeys(ReplicaLoss loss) {
     List<Finding> hashed =
         loss.findings().stream()
             .filter(
@@ -178,8 +178,8 @@ final class CoordinatorImpacts {
   }
 
   /** A replica leads only once it has caught up, so its log goes on with the longest one. */
-  private CoordinatorState load(int r, Set<String> names) throws IOException {
-    CoordinatorState state = new CoordinatorState(keys, names);
+  private LoadedCoordinator load(int r, Set<String> names) throws IOException {
+    LoadedCoordinator state = new LoadedCoordinator(keys, names);
     int longest = soundestFirst.stream().max(Comparator.comparingLong(this::end)).orElseThrow();
     boolean isWhole = LogRecords.read(replica(r), replica(r).logStartOffset(), end(r), state);
     if (!LogRecords.read(replica(longest), end(r), end(longest), state) || !isWhole) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.compare.impact.CoordinatorState.Owner;
-import org.logdiff.analysis.diagnosis.compare.impact.CoordinatorState.Position;
 import org.logdiff.analysis.diagnosis.compare.impact.GroupRecordType.GroupType;
+import org.logdiff.analysis.diagnosis.compare.impact.LoadedCoordinator.Owner;
+import org.logdiff.analysis.diagnosis.compare.impact.LoadedCoordinator.Position;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.NamedText.Name;
@@ -50,7 +50,7 @@ final class GroupImpacts {
    * Source: {@code CoordinatorRuntime}, Kafka 4.2.1.
    */
   static Impact ofFailure(OwnerDifference difference) {
-    CoordinatorState.Failure failure = difference.wrong().failure;
+    LoadedCoordinator.Failure failure = difference.wrong().failure;
     Name name = difference.name();
     GroupType type = failure.key().groupRecord().group();
     String at = " at offset " + failure.recordOffset();
@@ -148,7 +148,7 @@ final class GroupImpacts {
       Long here = offset(wrong, partition);
       Long there = offset(sound, partition);
       if (!arePending.contains(partition) && (here == null || !here.equals(there))) {
-        Loss loss = difference.lossOfOffset(partition);
+        ReplicaLoss loss = difference.lossOfOffset(partition);
         impacts.add(
             loss.impact(Impact.Kind.OFFSET_DIFFERS, moved(partition, here, there), here, there));
       }

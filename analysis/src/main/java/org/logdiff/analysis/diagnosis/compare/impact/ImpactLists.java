@@ -24,13 +24,13 @@ final class ImpactLists {
   private static final long NO_OFFSET = -1;
 
   private final Scratch scratch;
-  private final Loss loss;
+  private final ReplicaLoss loss;
   private final Map<Impact.Kind, List<List<Ranked>>> ofRounds = new EnumMap<>(Impact.Kind.class);
   private final Map<Impact.Kind, ListWriter<Ranked>> ofRound = new EnumMap<>(Impact.Kind.class);
 
   private record Ranked(long rank, Impact impact) {}
 
-  ImpactLists(Scratch scratch, Loss loss) {
+  ImpactLists(Scratch scratch, ReplicaLoss loss) {
     this.scratch = scratch;
     this.loss = loss;
   }

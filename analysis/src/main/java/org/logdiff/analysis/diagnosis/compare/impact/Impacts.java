@@ -50,7 +50,7 @@ public final class Impacts {
     }
     Optional<SlimCopy> slim = partition.replicas().get(0).slim();
     boolean isSlim = slim.isPresent();
-    List<Loss> losses = losses(draft, partition.replicas(), events);
+    List<ReplicaLoss> losses = losses(draft, partition.replicas(), events);
     Optional<KeyDecoder> keys =
         InternalTopic.of(partition.topic())
             .filter(InternalTopic::isOfCoordinator)
@@ -118,10 +118,10 @@ public final class Impacts {
     return draft.findings().stream().anyMatch(finding -> finding.kind() == kind);
   }
 
-  private static List<Loss> losses(
+  private static List<ReplicaLoss> losses(
       PartitionDraft draft, List<Replica> replicas, List<PartitionEvent> events) {
     int leader = events.isEmpty() ? -1 : events.get(events.size() - 1).leader();
-    List<Loss> losses = new ArrayList<>();
+    List<ReplicaLoss> losses = new ArrayList<>();
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
       List<Finding> findings =
@@ -132,7 +132,7 @@ public final class Impacts {
               .toList();
       if (!findings.isEmpty()) {
         losses.add(
-            new Loss(
+            new ReplicaLoss(
                 r,
                 replica.nodeId().equals(Optional.of(leader)),
                 PastLeadership.of(replica.nodeId(), findings, events),
@@ -141,15 +141,15 @@ public final class Impacts {
       }
     }
     losses.sort(
-        Comparator.comparing((Loss loss) -> !loss.isLeader())
+        Comparator.comparing((ReplicaLoss loss) -> !loss.isLeader())
             .thenComparing(loss -> replicas.get(loss.replica()).name()));
     return losses;
   }
 
   private static List<Impact> ofRestores(
-      ExaminedPartition partition, List<Loss> losses, boolean isSlim) throws IOException {
+      ExaminedPartition partition, List<ReplicaLoss> losses, boolean isSlim) throws IOException {
     List<Impact> impacts = new ArrayList<>();
-    for (Loss loss : losses.stream().filter(RestoreImpacts::changesAnything).toList()) {
+    for (ReplicaLoss loss : losses.stream().filter(RestoreImpacts::changesAnything).toList()) {
       if (RestoreImpacts.isChangelog(partition.topic())) {
         impacts.add(RestoreImpacts.ofChangelog(loss));
       } else {

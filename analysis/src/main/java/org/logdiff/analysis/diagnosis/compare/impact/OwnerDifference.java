@@ -14,10 +14,10 @@ import org.logdiff.analysis.report.NamedText.Name;
  */
 record OwnerDifference(
     Name name,
-    Loss loss,
+    ReplicaLoss loss,
     TouchedOwners.Touched touched,
-    CoordinatorState.Owner wrong,
-    CoordinatorState.Owner sound) {
+    LoadedCoordinator.Owner wrong,
+    LoadedCoordinator.Owner sound) {
   /** Where both fail, the losses are not the reason. */
   boolean failsToLoad() {
     return wrong.failure != null && sound.failure == null;
@@ -26,12 +26,12 @@ record OwnerDifference(
   /** Whether a finding is about the record at an offset. */
   boolean concerns(long recordOffset) {
     return loss.findings().stream()
-        .flatMap(finding -> Loss.records(finding).stream())
+        .flatMap(finding -> ReplicaLoss.records(finding).stream())
         .anyMatch(range -> range.contains(recordOffset));
   }
 
   /** A group can have thousands of offsets, so the loss of one has no finding about another. */
-  Loss lossOfOffset(Name partition) {
+  ReplicaLoss lossOfOffset(Name partition) {
     List<Finding> causes =
         Stream.of(Optional.of(partition), Optional.<Name>empty())
             .flatMap(each -> touched.byPartition().getOrDefault(each, Map.of()).values().stream())

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.report.Effect;
@@ -80,7 +80,7 @@ final class RestoreImpacts {
     return topic.endsWith(CHANGELOG_SUFFIX);
   }
 
-  static Impact ofChangelog(Loss loss) {
+  static Impact ofChangelog(ReplicaLoss loss) {
     return loss.impact(
         Impact.Kind.STREAMS_RESTORE,
         NamedText.of(
@@ -89,7 +89,7 @@ final class RestoreImpacts {
             "."));
   }
 
-  static Impact ofConnect(Loss loss, ConnectTopic topic) {
+  static Impact ofConnect(ReplicaLoss loss, ConnectTopic topic) {
     String name =
         switch (topic) {
           case CONFIGS -> "config";
@@ -105,7 +105,7 @@ final class RestoreImpacts {
             "."));
   }
 
-  private static NamedText connectors(Loss loss) {
+  private static NamedText connectors(ReplicaLoss loss) {
     List<String> names =
         FurtherKeys.keys(
                 loss.findings().stream()
@@ -125,7 +125,7 @@ final class RestoreImpacts {
             names.size() == 1 ? ")" : " and " + (names.size() - 1) + " more)");
   }
 
-  private static Set<Fault> faults(Loss loss) {
+  private static Set<Fault> faults(ReplicaLoss loss) {
     Set<Fault> faults = EnumSet.noneOf(Fault.class);
     loss.findings().stream()
         .map(RestoreImpacts::fault)
@@ -135,7 +135,7 @@ final class RestoreImpacts {
   }
 
   /** Whether a reader gets anything wrong: a lost marker's successor may be of its kind. */
-  static boolean changesAnything(Loss loss) {
+  static boolean changesAnything(ReplicaLoss loss) {
     return !faults(loss).isEmpty();
   }
 
@@ -161,7 +161,7 @@ final class RestoreImpacts {
         return seen.isCommitted() ? null : Fault.ABORTED_SERVED;
       }
       if (seen.kind() == Effect.Kind.DATA_HIDDEN && seen.isCommitted() != null) {
-        return seen.isCommitted() && !finding.detail().has(Detail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
+        return seen.isCommitted() && !finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
             ? Fault.COMMITTED_MISSING
             : null;
       }

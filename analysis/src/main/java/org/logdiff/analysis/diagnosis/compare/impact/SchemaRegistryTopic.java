@@ -28,7 +28,7 @@ final class SchemaRegistryTopic {
   private SchemaRegistryTopic() {}
 
   /** Empty if it is another topic, or if the replica has lost nothing but markers. */
-  static Optional<Impact> impactOf(Loss loss, String topic, Replica replica) throws IOException {
+  static Optional<Impact> impactOf(ReplicaLoss loss, String topic, Replica replica) throws IOException {
     boolean lacksTombstones =
         has(loss, FindingKind.LOST_TOMBSTONE)
             || has(loss, FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP);
@@ -71,7 +71,7 @@ final class SchemaRegistryTopic {
                     "subject ", new NamedText.Name(NamedText.Role.SUBJECT, found.group(1))));
   }
 
-  private static boolean has(Loss loss, FindingKind kind) {
+  private static boolean has(ReplicaLoss loss, FindingKind kind) {
     return loss.findings().stream().anyMatch(finding -> finding.kind() == kind);
   }
 

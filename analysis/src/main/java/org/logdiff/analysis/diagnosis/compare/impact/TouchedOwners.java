@@ -49,7 +49,7 @@ final class TouchedOwners {
         add(
             member.key(),
             () -> {
-              Finding brief = Loss.briefOf(example, member);
+              Finding brief = ReplicaLoss.briefOf(example, member);
               exampleOf.put(brief.fingerprint(), example.fingerprint());
               return brief;
             });
@@ -60,7 +60,7 @@ final class TouchedOwners {
   private void add(Bytes key, Supplier<Finding> maker) {
     if (key == null) {
       Finding finding = maker.get();
-      Loss.records(finding)
+      ReplicaLoss.records(finding)
           .forEach(range -> withoutKey.put(range.first(), Map.entry(range, finding)));
       return;
     }
@@ -107,7 +107,7 @@ final class TouchedOwners {
   }
 
   /** The part of the replica's losses that touches one owner. */
-  Loss partOf(Loss whole, Touched owner) {
+  ReplicaLoss partOf(ReplicaLoss whole, Touched owner) {
     return whole.withExamples(exampleOf).only(List.copyOf(owner.findings.values()));
   }
 }

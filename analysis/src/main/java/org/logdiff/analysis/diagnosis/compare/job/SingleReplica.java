@@ -15,8 +15,8 @@ import org.logdiff.analysis.diagnosis.transaction.InheritedTransactions;
 import org.logdiff.analysis.diagnosis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenDataNotes;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
-import org.logdiff.analysis.diagnosis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
@@ -132,7 +132,7 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
       throws IOException {
     TopicPartition partition = source.partition();
     List<Replica> one = List.of(replica);
-    ReplicaFacts facts =
+    TransactionPassResult facts =
         TransactionPass.over(replica, history.showsSkips(), bytes -> {}).finish(-1, partition);
     List<NotExamined> questions = new ArrayList<>();
     List<LostOnAll> losses =

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.risk;
 
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -26,7 +26,7 @@ final class CleanerFinding {
       long offset,
       String summary,
       List<Step> steps,
-      Detail detail) {
+      FindingDetail detail) {
     Replica replica = partition.replicas().get(r);
     return new FindingBuilder(
             kind,

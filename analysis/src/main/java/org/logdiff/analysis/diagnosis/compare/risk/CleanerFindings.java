@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.DuePass;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
 import org.logdiff.analysis.evidence.config.ConfigKey;
@@ -69,7 +69,7 @@ final class CleanerFindings {
                     Confidence.DERIVED,
                     "the next pass takes the whole log for dirty and begins at its start",
                     "2")),
-            Detail.NONE));
+            FindingDetail.NONE));
   }
 
   private void addUnstamped(List<Finding> findings, int r) {
@@ -104,6 +104,6 @@ final class CleanerFindings {
                         + Instant.ofEpochMilli(traces.unstampedMs(r))
                         + ", the log until "
                         + Instant.ofEpochMilli(traces.latestMs(r)))),
-            Detail.NONE));
+            FindingDetail.NONE));
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
@@ -90,7 +90,7 @@ public final class PartitionRiskAssessment {
   private final ExaminedPartition partition;
   private final TopicConfiguration configuration;
   private final Options options;
-  private final Steps steps;
+  private final PassNames steps;
   private final List<ReplicaConfig> configs = new ArrayList<>();
   private final List<String> names;
 
@@ -107,7 +107,7 @@ public final class PartitionRiskAssessment {
     this.partition = partition;
     this.configuration = configuration;
     this.options = options;
-    this.steps = new Steps(partition, progress);
+    this.steps = new PassNames(partition, progress);
     names = partition.replicas().stream().map(Replica::name).toList();
     for (Replica replica : partition.replicas()) {
       configs.add(configuration.at(replica.nodeId(), options.atMs()));
@@ -324,7 +324,7 @@ public final class PartitionRiskAssessment {
       if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
           || isLostAtStart(finding)
           || ((KindTable.lacksBeginning(finding)
-                  || finding.detail().has(Detail.Fact.EXPIRED_BY_EARLIER_SETTING))
+                  || finding.detail().has(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING))
               && !options.known().contains(finding.fingerprint()))
           || (KindMeaning.of(finding) == KindMeaning.AT_RISK && !isListed)) {
         findings.add(finding);

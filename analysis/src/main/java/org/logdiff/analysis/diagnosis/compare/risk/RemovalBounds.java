@@ -37,7 +37,7 @@ final class RemovalBounds {
   private final List<ReplicaSummary> summaries;
   private final KeyTable table;
   private final CleanerTraces traces;
-  private final Steps steps;
+  private final PassNames steps;
 
   /**
    * @param traces filled on the way
@@ -47,7 +47,7 @@ final class RemovalBounds {
       List<ReplicaSummary> summaries,
       KeyTable table,
       CleanerTraces traces,
-      Steps steps) {
+      PassNames steps) {
     this.partition = partition;
     this.traces = traces;
     this.summaries = summaries;

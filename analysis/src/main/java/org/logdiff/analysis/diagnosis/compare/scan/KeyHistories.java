@@ -172,12 +172,12 @@ public final class KeyHistories implements AutoCloseable {
     return keyBytes.get(key);
   }
 
-  public KeyHistory of(int key) {
-    return new KeyHistory(key, suspects.hashOf(key), bytesOf(key), recordsOf(key));
+  public SuspectKeyHistory of(int key) {
+    return new SuspectKeyHistory(key, suspects.hashOf(key), bytesOf(key), recordsOf(key));
   }
 
   /** The histories in which two records have the same content and timestamp. */
-  public Stream<KeyHistory> withRepeatedContent() {
+  public Stream<SuspectKeyHistory> withRepeatedContent() {
     return IntStream.range(0, byKey.size()).filter(this::repeatsContent).mapToObj(this::of);
   }
 

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.diagnosis.compare.scan;
 
 import java.util.Map;
-import org.logdiff.analysis.evidence.replica.key.KeyFilter;
 import org.logdiff.analysis.evidence.replica.key.KeyNotes;
 import org.logdiff.analysis.evidence.replica.key.NoteWriter;
+import org.logdiff.analysis.evidence.replica.key.TouchedKeyFilter;
 import org.logdiff.analysis.evidence.replica.walk.Alignment;
 import org.logdiff.analysis.evidence.replica.walk.QuietScan;
 import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
@@ -23,7 +23,7 @@ public final class LeftRecordsScan extends QuietScan {
   /**
    * @param filter the keys whose records are wanted
    */
-  public LeftRecordsScan(Survey survey, KeyNotes notes, KeyFilter filter) {
+  public LeftRecordsScan(Survey survey, KeyNotes notes, TouchedKeyFilter filter) {
     this.notes = notes;
     writer = new NoteWriter(notes, filter);
     leftOffsets = survey.lastLeftOffsets;

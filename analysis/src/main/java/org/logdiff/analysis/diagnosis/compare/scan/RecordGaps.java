@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.scan;
 
 import java.util.List;
-import org.logdiff.analysis.evidence.replica.walk.Candidates;
+import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 
@@ -67,8 +67,8 @@ public final class RecordGaps {
   }
 
   /** The gaps from one offset to another, both inclusive, of which so many are told apart. */
-  public Candidates within(long from, long to, int most) {
-    return from > to ? Candidates.NONE : gaps.candidates(from, to, most);
+  public CandidateOffsets within(long from, long to, int most) {
+    return from > to ? CandidateOffsets.NONE : gaps.candidates(from, to, most);
   }
 
   /**

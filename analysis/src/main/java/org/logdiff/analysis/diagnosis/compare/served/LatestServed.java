@@ -11,11 +11,11 @@ import org.logdiff.analysis.diagnosis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.diagnosis.compare.scan.Suspects;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.HashRange;
-import org.logdiff.analysis.evidence.replica.key.KeyFilter;
 import org.logdiff.analysis.evidence.replica.key.KeyNotes;
 import org.logdiff.analysis.evidence.replica.key.KeyState;
 import org.logdiff.analysis.evidence.replica.key.KeyTable;
 import org.logdiff.analysis.evidence.replica.key.KeyUpdates;
+import org.logdiff.analysis.evidence.replica.key.TouchedKeyFilter;
 import org.logdiff.analysis.evidence.replica.key.TouchedKeys;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.format.batch.RecordCursor;
@@ -93,7 +93,7 @@ final class LatestServed {
             request.progress().apply("finding the records that consumers miss"));
         if (!table.isEmpty()) {
           table.giveStates(views.count(), request.threads());
-          KeyFilter noted = KeyFilter.of(table);
+          TouchedKeyFilter noted = TouchedKeyFilter.of(table);
           walk.walk(
               () -> new LatestRecords(table, noted),
               scan -> {},
@@ -142,7 +142,7 @@ final class LatestServed {
   private final class LatestRecords extends ServedScan {
     private final TouchedKeys keys;
 
-    LatestRecords(KeyTable table, KeyFilter noted) {
+    LatestRecords(KeyTable table, TouchedKeyFilter noted) {
       super(LatestServed.this.views);
       keys = new TouchedKeys(new KeyUpdates(table), noted);
     }

@@ -6,8 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
@@ -47,7 +47,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
       if (!loss.isOpen() && loss.isProven()) {
         Fact replaced =
             loss.nextMarker().isCommit() ? Fact.REPLACED_BY_COMMIT : Fact.REPLACED_BY_ABORT;
-        findings.add(finding(loss, loss.offsets().first(), Detail.of(replaced)));
+        findings.add(finding(loss, loss.offsets().first(), FindingDetail.of(replaced)));
       }
     }
     for (Outlook outlook : outlooks) {
@@ -61,7 +61,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
   /**
    * @param startOffset where the broker takes the transaction to begin
    */
-  private Finding finding(LostOnAll loss, long startOffset, Detail detail) throws IOException {
+  private Finding finding(LostOnAll loss, long startOffset, FindingDetail detail) throws IOException {
     FindingKind kind =
         loss.isHarmless()
             ? FindingKind.HARMLESS_MARKER_LOSS

@@ -2,8 +2,8 @@ package org.logdiff.analysis.diagnosis.transaction.health;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
-import org.logdiff.analysis.diagnosis.assess.Detail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.Testimony;
@@ -158,10 +158,10 @@ public record Outlook(
   }
 
   /** Present if it {@linkplain #losesRecordsAtTimeout loses records}. */
-  public Optional<Detail.Timeout> timeout() {
+  public Optional<FindingDetail.Timeout> timeout() {
     return losesRecordsAtTimeout()
         ? Optional.of(
-            new Detail.Timeout(data.producerId(), abortsAtMs, data.records(), hasTimedOut))
+            new FindingDetail.Timeout(data.producerId(), abortsAtMs, data.records(), hasTimedOut))
         : Optional.empty();
   }
 
@@ -281,9 +281,9 @@ public record Outlook(
    * @param doReplicasDiffer whether a replica is known not to have the transaction open
    * @param isOnAllReplicas whether all replicas are known to have it open
    */
-  public Detail detail(boolean doReplicasDiffer, boolean isOnAllReplicas) {
-    Detail known =
-        Detail.of(Fact.OUTCOME_WAS_SOUGHT)
+  public FindingDetail detail(boolean doReplicasDiffer, boolean isOnAllReplicas) {
+    FindingDetail known =
+        FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT)
             .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
             .with(Fact.BEGINS_BELOW_LOG_START, data.has(OpenData.Sign.BEGINS_BELOW_LOG_START))
@@ -294,7 +294,7 @@ public record Outlook(
             .with(Fact.OTHER_PARTITIONS_MAY_DECIDE, testimony.needsOtherPartitions())
             .withTimeout(timeout().orElse(null))
             .withShortIsrs(shortIsrs);
-    Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
+    FindingDetail stuck = known.with(Fact.ABANDONED, isAbandoned);
     return switch (reason) {
       case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR, EPOCH_EXHAUSTED ->
           stuck

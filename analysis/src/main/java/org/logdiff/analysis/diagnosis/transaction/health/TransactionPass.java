@@ -45,8 +45,8 @@ public final class TransactionPass {
   private final Map<Long, OpenData.Marker> lastMarkers = new HashMap<>();
   private final List<RunningTransaction> awaitingMarker = new ArrayList<>();
   private final List<AbortedData> aborted = new ArrayList<>();
-  private Map<Long, Tally> byProducer = new HashMap<>();
-  private Tally ofPartition = new Tally();
+  private Map<Long, HealthTally> byProducer = new HashMap<>();
+  private HealthTally ofPartition = new HealthTally();
   private long nextOffset = -1;
   private long gaps;
   private long records;
@@ -193,7 +193,7 @@ public final class TransactionPass {
   private void startSumsAgain() {
     gaps++;
     if (!ofPartition.isEmpty()) {
-      ofPartition = new Tally();
+      ofPartition = new HealthTally();
       byProducer = new HashMap<>();
     }
   }
@@ -262,7 +262,7 @@ public final class TransactionPass {
     long producerId = batch.producerId();
     OpenData.Marker marker = markerOf(batch, isCommit);
     brokerTime(batch);
-    Tally own = tallyOf(producerId);
+    HealthTally own = tallyOf(producerId);
     own.marker(brokerMs);
     ofPartition.marker(brokerMs);
     inherited.end(producerId, marker.offset());
@@ -277,7 +277,7 @@ public final class TransactionPass {
     }
   }
 
-  private void end(RunningTransaction ended, OpenData.Marker marker, boolean isCommit, Tally own) {
+  private void end(RunningTransaction ended, OpenData.Marker marker, boolean isCommit, HealthTally own) {
     long markerMs = marker.timestampMs();
     long beganMs = beganMs(ended, markerMs);
     if (ended.gapsBefore == gaps) {
@@ -314,8 +314,8 @@ public final class TransactionPass {
     return isGenuine ? first.timestampMs() : -1;
   }
 
-  private Tally tallyOf(long producerId) {
-    return byProducer.computeIfAbsent(producerId, id -> new Tally());
+  private HealthTally tallyOf(long producerId) {
+    return byProducer.computeIfAbsent(producerId, id -> new HealthTally());
   }
 
   /**
@@ -324,7 +324,7 @@ public final class TransactionPass {
    * @param inSyncMs see {@code BrokerCopies.inSyncUntilMs}
    * @throws IOException if the disk fails
    */
-  public ReplicaFacts finish(long inSyncMs, TopicPartition partition) throws IOException {
+  public TransactionPassResult finish(long inSyncMs, TopicPartition partition) throws IOException {
     inheritUpTo(Long.MAX_VALUE, replica.logEndOffset());
     ReplicaAge age = ReplicaAge.of(replica, brokerMs, inSyncMs);
     long asOfMs = age.asOfMs();
@@ -346,7 +346,7 @@ public final class TransactionPass {
     open.sort(Comparator.comparingLong(OpenData::firstOffset));
     absentUntil = nextOffset < replica.logEndOffset() ? replica.logEndOffset() : absentUntil;
     List<InterruptedData> interrupted = interruptions.finish(replica);
-    return new ReplicaFacts(
+    return new TransactionPassResult(
         replica.logStartOffset(),
         replica.logEndOffset(),
         age,

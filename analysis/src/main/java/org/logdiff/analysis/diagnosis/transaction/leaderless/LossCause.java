@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
@@ -17,7 +17,7 @@ import org.logdiff.analysis.report.LifeEvent;
  * @param sentence says no more than the evidence that is left
  */
 record LossCause(
-    LifeEvent event, String sentence, List<Exhibit> exhibits, List<Detail.Citation> citations) {
+    LifeEvent event, String sentence, List<Exhibit> exhibits, List<FindingDetail.Citation> citations) {
 
   /**
    * @param completedMs when the coordinator completed the transaction; null if unknown
@@ -88,7 +88,7 @@ record LossCause(
         line
             .map(
                 each ->
-                    new Detail.Citation(
+                    new FindingDetail.Citation(
                         each.file(),
                         each.number(),
                         "a coordinator skips a marker of the partition"))

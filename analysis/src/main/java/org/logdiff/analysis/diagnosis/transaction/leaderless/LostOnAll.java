@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Exhibit;
@@ -81,7 +81,7 @@ public record LostOnAll(
       List<String> assumptions,
       boolean assumesNoOtherReplica,
       List<Exhibit> exhibits,
-      List<Detail.Citation> citations,
+      List<FindingDetail.Citation> citations,
       Testimony testimony) {}
 
   public boolean isProven() {

@@ -24,7 +24,7 @@ import org.logdiff.analysis.diagnosis.transaction.health.MissingState;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.health.OutlookJudge;
-import org.logdiff.analysis.diagnosis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
@@ -49,7 +49,7 @@ public final class Outlooks {
   private final TransactionCoordinatorLog coordinator;
   private final Coordinators coordinators;
   private final Siblings siblings;
-  private final RunningBrokers running;
+  private final OpenOnBrokers running;
   private final BrokerNames names;
   private final Set<NotExamined> questions =
       new ConcurrentSkipListSet<>(Comparator.comparing(NotExamined::what));
@@ -71,7 +71,7 @@ public final class Outlooks {
       List<Path> logDirs,
       LongPredicate open,
       OptionalInt statePartitions,
-      RunningBrokers running,
+      OpenOnBrokers running,
       BrokerNames names,
       int threads) {
     this.running = running;
@@ -141,7 +141,7 @@ public final class Outlooks {
    */
   public Judged of(
       ReplicaSource source,
-      ReplicaFacts facts,
+      TransactionPassResult facts,
       Optional<ShortIsr> shortIsr,
       LeaderHistory history,
       List<LostOnAll> lostOnAll,
@@ -176,7 +176,7 @@ public final class Outlooks {
                 .filter(each -> each.decision().assumptions().isEmpty() || hadMarker(data))
             : Optional.empty();
     Outlook judged = answer.map(each -> with(judge, outlook, each)).orElse(outlook);
-    if (running != RunningBrokers.NONE) {
+    if (running != OpenOnBrokers.NONE) {
       judged.missing().forEach(each -> unserved.addAll(each.partitions()));
     }
     judge

@@ -14,8 +14,8 @@ import org.logdiff.analysis.diagnosis.assess.FollowerLag;
 import org.logdiff.analysis.diagnosis.assess.PartitionImage;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
 import org.logdiff.analysis.diagnosis.transaction.health.OutlookJudge;
-import org.logdiff.analysis.diagnosis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
@@ -38,7 +38,7 @@ import org.logdiff.format.privacy.Shown;
 record ReadReplica(
     ReplicaSource source,
     Broker broker,
-    ReplicaFacts facts,
+    TransactionPassResult facts,
     FollowerLag.End end,
     Set<Long> endedAhead,
     boolean lacksIndexEntry) {
@@ -63,7 +63,7 @@ record ReadReplica(
       try (Replica replica = opened.get().untilNextStart()) {
         AtomicLong done = new AtomicLong();
         long total = replica.sizeBytes();
-        ReplicaFacts facts =
+        TransactionPassResult facts =
             TransactionPass.over(
                     replica,
                     history.showsSkips(),
@@ -107,7 +107,7 @@ record ReadReplica(
   }
 
   /** Only a reason to compare: the comparison knows what excuses a missing entry. */
-  private static boolean lacksIndexEntry(Replica replica, ReplicaFacts facts) throws IOException {
+  private static boolean lacksIndexEntry(Replica replica, TransactionPassResult facts) throws IOException {
     Set<Long> markers = new HashSet<>();
     facts.aborted().forEach(each -> markers.add(each.marker().offset()));
     Optional<PartitionDirectory> listing =
@@ -126,7 +126,7 @@ record ReadReplica(
 
   /** A replica may have missed the marker in a gap, whatever a longer log has later. */
   private static Set<Long> endedAhead(
-      Replica replica, ReplicaFacts facts, Supplier<PartitionImage> partition) throws IOException {
+      Replica replica, TransactionPassResult facts, Supplier<PartitionImage> partition) throws IOException {
     Set<Long> open =
         facts.open().stream()
             .filter(data -> !Outlooks.hadMarker(data))

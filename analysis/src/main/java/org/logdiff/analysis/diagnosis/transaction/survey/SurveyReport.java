@@ -9,7 +9,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
-import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.report.NotExamined;
@@ -42,14 +42,14 @@ public record SurveyReport(
     List<NotExamined> notExamined) {
 
   /** The figures of a topic. */
-  public record OfTopic(String topic, Figures figures) {}
+  public record OfTopic(String topic, HealthFigures figures) {}
 
   /**
    * The figures of a transactional id, or of a producer whose transactional id is not known.
    *
    * @param transactionalId null if it is not known
    */
-  public record OfProducer(String transactionalId, List<Long> producerIds, Figures figures) {}
+  public record OfProducer(String transactionalId, List<Long> producerIds, HealthFigures figures) {}
 
   /** Of a cluster of which nothing had to be read. */
   public static final SurveyReport EMPTY =

@@ -23,10 +23,10 @@ import org.logdiff.analysis.diagnosis.invariant.StoppedBrokers;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortedData;
 import org.logdiff.analysis.diagnosis.transaction.health.CoordinatorDigest;
-import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthTally;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
-import org.logdiff.analysis.diagnosis.transaction.health.ReplicaFacts;
-import org.logdiff.analysis.diagnosis.transaction.health.Tally;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -55,7 +55,7 @@ public final class TransactionSurvey {
       Set.of(TransactionCoordinatorLog.TOPIC, "__cluster_metadata");
 
   private static final Comparator<SurveyReport.OfProducer> MOST_HOLDING_FIRST =
-      Comparator.comparing(SurveyReport.OfProducer::figures, Figures.MOST_HOLDING_FIRST)
+      Comparator.comparing(SurveyReport.OfProducer::figures, HealthFigures.MOST_HOLDING_FIRST)
           .thenComparing(each -> each.producerIds().get(0));
 
   private final EvidenceView view;
@@ -69,8 +69,8 @@ public final class TransactionSurvey {
   private final Set<Broker> brokers = new LinkedHashSet<>();
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
-  private final Map<String, Tally> byTopic = new TreeMap<>();
-  private final Map<Long, Tally> byProducer = new HashMap<>();
+  private final Map<String, HealthTally> byTopic = new TreeMap<>();
+  private final Map<Long, HealthTally> byProducer = new HashMap<>();
 
   /** Is told, from several threads, how much of a replica is read. */
   public interface Progress {
@@ -171,7 +171,7 @@ public final class TransactionSurvey {
             job ->
                 job.read.replicas().stream()
                         .map(ReadReplica::facts)
-                        .anyMatch(ReplicaFacts::mayLackMarker)
+                        .anyMatch(TransactionPassResult::mayLackMarker)
                     || job.read.replicas().stream()
                             .map(ReadReplica::lacksIndexEntry)
                             .distinct()
@@ -302,8 +302,8 @@ public final class TransactionSurvey {
   private synchronized void count(Job job, ReadReplica replica) {
 
     if (replica.facts().ofPartition() != null && !request.filter().aborted()) {
-      byTopic.merge(job.partition.topic(), replica.facts().ofPartition(), Tally::add);
-      replica.facts().byProducer().forEach((id, own) -> byProducer.merge(id, own, Tally::add));
+      byTopic.merge(job.partition.topic(), replica.facts().ofPartition(), HealthTally::add);
+      replica.facts().byProducer().forEach((id, own) -> byProducer.merge(id, own, HealthTally::add));
     }
   }
 
@@ -384,7 +384,7 @@ public final class TransactionSurvey {
                 new SurveyReport.OfProducer(
                     digest.transactionalId(ids.get(0)),
                     ids,
-                    ids.stream().map(byProducer::get).reduce(Tally::add).orElseThrow().figures()))
+                    ids.stream().map(byProducer::get).reduce(HealthTally::add).orElseThrow().figures()))
         .sorted(MOST_HOLDING_FIRST)
         .toList();
   }

@@ -28,17 +28,17 @@ final class BrokerGroups {
   }
 
   /** By node id; those that do not say it, by the folder they lie in. */
-  List<List<Place>> of(List<Place> places) {
-    Map<String, List<Place>> groups = new LinkedHashMap<>();
-    for (Place place : places) {
+  List<List<BrokerDirectory>> of(List<BrokerDirectory> places) {
+    Map<String, List<BrokerDirectory>> groups = new LinkedHashMap<>();
+    for (BrokerDirectory place : places) {
       groups.computeIfAbsent(key(place), k -> new ArrayList<>()).add(place);
     }
-    List<List<Place>> brokers = new ArrayList<>();
+    List<List<BrokerDirectory>> brokers = new ArrayList<>();
     groups.values().forEach(group -> brokers.addAll(apart(view, group)));
     return brokers;
   }
 
-  private String key(Place place) {
+  private String key(BrokerDirectory place) {
     Optional<String> node = nodeOf(view, place);
     if (node.isPresent()) {
       return node.get();
@@ -51,19 +51,19 @@ final class BrokerGroups {
     return "";
   }
 
-  private static Optional<String> nodeOf(EvidenceView view, Place place) {
-    return place.kind() == Place.Kind.LOG_DIR
+  private static Optional<String> nodeOf(EvidenceView view, BrokerDirectory place) {
+    return place.kind() == BrokerDirectory.Kind.LOG_DIR
         ? SameNode.nodeOf(view, List.of(place.path()))
         : Optional.empty();
   }
 
   /** One broker has a partition once: directories that share some are of different ones. */
-  private static List<List<Place>> apart(EvidenceView view, List<Place> group) {
+  private static List<List<BrokerDirectory>> apart(EvidenceView view, List<BrokerDirectory> group) {
     if (group.size() == 1 || nodeOf(view, group.get(0)).isPresent()) {
       return List.of(group);
     }
     Set<String> held = new HashSet<>();
-    for (Place place : group) {
+    for (BrokerDirectory place : group) {
       for (String partition : partitions(view, place)) {
         if (!held.add(partition)) {
           return group.stream().map(List::of).toList();
@@ -73,8 +73,8 @@ final class BrokerGroups {
     return List.of(group);
   }
 
-  private static List<String> partitions(EvidenceView view, Place place) {
-    if (place.kind() != Place.Kind.LOG_DIR) {
+  private static List<String> partitions(EvidenceView view, BrokerDirectory place) {
+    if (place.kind() != BrokerDirectory.Kind.LOG_DIR) {
       // Under whatever names: a folder of single directories is a collection.
       return List.of("partition");
     }

@@ -69,12 +69,12 @@ public final class Intake {
     return intake.brokers.stream().flatMap(List::stream).toList();
   }
 
-  private List<Place> find(List<List<Path>> given) {
-    List<Place> places = new ArrayList<>();
+  private List<BrokerDirectory> find(List<List<Path>> given) {
+    List<BrokerDirectory> places = new ArrayList<>();
     List<List<Path>> found = new ArrayList<>();
     for (List<Path> argument : given) {
-      for (List<Place> broker : brokersIn(argument, given.size() == 1)) {
-        found.add(broker.stream().map(Place::path).toList());
+      for (List<BrokerDirectory> broker : brokersIn(argument, given.size() == 1)) {
+        found.add(broker.stream().map(BrokerDirectory::path).toList());
         places.addAll(broker);
       }
     }
@@ -119,19 +119,19 @@ public final class Intake {
   }
 
   /** What one argument has of each broker. */
-  private List<List<Place>> brokersIn(List<Path> argument, boolean isOnlyOne) {
-    List<Place> places = new ArrayList<>();
+  private List<List<BrokerDirectory>> brokersIn(List<Path> argument, boolean isOnlyOne) {
+    List<BrokerDirectory> places = new ArrayList<>();
     for (Path path : argument) {
       placesIn(path).stream().filter(this::admits).filter(this::hasOwnFiles).forEach(places::add);
     }
-    boolean isAsGiven = places.stream().map(Place::path).toList().equals(argument);
+    boolean isAsGiven = places.stream().map(BrokerDirectory::path).toList().equals(argument);
     return isAsGiven || places.isEmpty()
         ? (places.isEmpty() ? List.of() : List.of(places))
         : new BrokerGroups(view, argument, isOnlyOne).of(places);
   }
 
   /** A slim copy is taken only as it was collected. */
-  private boolean admits(Place place) {
+  private boolean admits(BrokerDirectory place) {
     try {
       FetchManifest.in(view, place.path()).ifPresent(this::note);
       SlimCopies.of(view)
@@ -162,10 +162,10 @@ public final class Intake {
     }
   }
 
-  private boolean hasOwnFiles(Place place) {
+  private boolean hasOwnFiles(BrokerDirectory place) {
     try {
       Optional<String> refusal =
-          place.kind() == Place.Kind.LOG_DIR
+          place.kind() == BrokerDirectory.Kind.LOG_DIR
               ? ReusedInodes.in(LogDirectory.listExisting(view, place.path()))
               : Optional.empty();
       refusal.ifPresent(failures::add);
@@ -185,8 +185,8 @@ public final class Intake {
                     new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
   }
 
-  private List<Place> placesIn(Path path) {
-    Place unknown = new Place(path, Place.Kind.UNKNOWN);
+  private List<BrokerDirectory> placesIn(Path path) {
+    BrokerDirectory unknown = new BrokerDirectory(path, BrokerDirectory.Kind.UNKNOWN);
     try {
       Path shown = GivenPath.shown(view, path);
       DirectoryEntry entry = view.describe(shown);
@@ -200,9 +200,9 @@ public final class Intake {
       if (!entry.isDirectory()
           && (view.unpack(shown, shown).isEmpty() || !view.describe(shown).isDirectory())) {
         put(GivenEntry.used(path));
-        return List.of(new Place(shown, Place.Kind.UNKNOWN));
+        return List.of(new BrokerDirectory(shown, BrokerDirectory.Kind.UNKNOWN));
       }
-      List<Place> found = finder.in(shown);
+      List<BrokerDirectory> found = finder.in(shown);
       if (found.isEmpty() && finder.hasRedpandaIn(shown)) {
         return refuseRedpanda(path);
       }
@@ -229,13 +229,13 @@ public final class Intake {
     }
   }
 
-  private List<Place> refuseRedpanda(Path path) {
+  private List<BrokerDirectory> refuseRedpanda(Path path) {
     failures.add(Shown.path(path) + ": " + RedpandaFiles.REFUSAL);
     put(GivenEntry.notUsed(path, "", true));
     return List.of();
   }
 
-  private static GivenEntry entryOf(EvidenceView view, Path path, Path shown, List<Place> found) {
+  private static GivenEntry entryOf(EvidenceView view, Path path, Path shown, List<BrokerDirectory> found) {
     String what =
         found.size() == 1
                 && (found.get(0).path().equals(path)
@@ -259,25 +259,25 @@ public final class Intake {
   }
 
   /** Gives the directories that people have renamed the names that a broker gives. */
-  private void nameDirectories(List<Place> places) {
+  private void nameDirectories(List<BrokerDirectory> places) {
     Renamed renamed = new Renamed(view);
     Map<Path, LogDirectory> listings = new HashMap<>();
     Map<Path, List<Renamed.Held>> heldIn = new LinkedHashMap<>();
     for (int i = 0; i < brokers.size(); i++) {
       for (Path path : brokers.get(i)) {
-        Place.Kind kind =
+        BrokerDirectory.Kind kind =
             places.stream()
                 .filter(place -> place.path().equals(path))
-                .map(Place::kind)
+                .map(BrokerDirectory::kind)
                 .findFirst()
-                .orElse(Place.Kind.UNKNOWN);
-        if (kind == Place.Kind.LOG_DIR) {
+                .orElse(BrokerDirectory.Kind.UNKNOWN);
+        if (kind == BrokerDirectory.Kind.LOG_DIR) {
           Optional<LogDirectory> listing = list(view, path);
           if (listing.isPresent()) {
             listings.put(path, listing.get());
             heldIn.put(path, held(i, listing.get(), renamed));
           }
-        } else if (kind == Place.Kind.PARTITION && path.getFileName() != null) {
+        } else if (kind == BrokerDirectory.Kind.PARTITION && path.getFileName() != null) {
           heldIn.put(path, List.of(renamed.add(i, path)));
         }
       }
@@ -304,7 +304,7 @@ public final class Intake {
     List<Renamed.Held> held = new ArrayList<>();
     for (DirectoryEntry entry : listing.entries()) {
       if (entry.isDirectory()
-          && (PartitionNames.proper(entry.name()).isPresent() || isRenamed(entry))) {
+          && (AlteredNames.proper(entry.name()).isPresent() || isRenamed(entry))) {
         held.add(renamed.add(broker, entry.path()));
       }
     }

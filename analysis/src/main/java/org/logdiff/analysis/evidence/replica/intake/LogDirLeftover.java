@@ -22,7 +22,7 @@ final class LogDirLeftover {
    * @param held the partitions that the log dir has in use
    */
   static GivenEntry of(EvidenceView view, DirectoryEntry entry, Set<TopicPartition> held) {
-    Optional<TopicPartition> partition = PartitionNames.proper(entry.name());
+    Optional<TopicPartition> partition = AlteredNames.proper(entry.name());
     if (entry.isBrokenLink()) {
       return GivenEntry.notUsed(entry.path(), "a broken symbolic link", true);
     }
@@ -39,7 +39,7 @@ final class LogDirLeftover {
       List<String> inside = new ArrayList<>();
       for (DirectoryEntry child : view.list(entry.path())) {
         if (child.isDirectory()
-            && PartitionNames.proper(child.name()).filter(held::contains).isEmpty()
+            && AlteredNames.proper(child.name()).filter(held::contains).isEmpty()
             && PlaceFinder.holdsLogs(view.list(child.path()))) {
           inside.add(child.name());
         }
@@ -68,7 +68,7 @@ final class LogDirLeftover {
     if (!PlaceFinder.isNamedArchive(entry.name())) {
       return GivenEntry.notUsed(entry.path(), "not a file that a broker creates", false);
     }
-    Set<TopicPartition> names = PartitionNames.in(entry.name());
+    Set<TopicPartition> names = AlteredNames.in(entry.name());
     boolean isKnown = names.stream().anyMatch(held::contains);
     return GivenEntry.notUsed(
         entry.path(),

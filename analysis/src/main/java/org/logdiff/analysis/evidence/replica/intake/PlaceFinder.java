@@ -62,19 +62,19 @@ public final class PlaceFinder {
   }
 
   /** All that a broker has in or below a directory; the directory itself if it is a broker's. */
-  List<Place> in(Path directory) throws IOException {
+  List<BrokerDirectory> in(Path directory) throws IOException {
     return in(directory, LogDirectory.listExisting(view, directory).entries(), 0);
   }
 
-  private List<Place> in(Path directory, List<DirectoryEntry> entries, int depth) {
+  private List<BrokerDirectory> in(Path directory, List<DirectoryEntry> entries, int depth) {
     if (entries.stream()
         .anyMatch(
             e ->
                 e.name().equals(MetaProperties.FILE_NAME) || e.name().equals(SlimCopy.DIRECTORY))) {
-      return List.of(new Place(directory, Place.Kind.LOG_DIR));
+      return List.of(new BrokerDirectory(directory, BrokerDirectory.Kind.LOG_DIR));
     }
     if (holdsLogs(entries)) {
-      return List.of(new Place(directory, Place.Kind.PARTITION));
+      return List.of(new BrokerDirectory(directory, BrokerDirectory.Kind.PARTITION));
     }
     if (entries.stream().anyMatch(RedpandaFiles::isSegment)) {
       ofRedpanda.add(directory);
@@ -82,8 +82,8 @@ public final class PlaceFinder {
     if (depth == DEEPEST) {
       return List.of();
     }
-    List<Place> partitions = new ArrayList<>();
-    List<Place> further = new ArrayList<>();
+    List<BrokerDirectory> partitions = new ArrayList<>();
+    List<BrokerDirectory> further = new ArrayList<>();
     Map<DirectoryEntry, Boolean> fruitless = new LinkedHashMap<>();
     List<String> fruitful = new ArrayList<>();
     boolean isAnyEmpty = false;
@@ -93,21 +93,21 @@ public final class PlaceFinder {
         continue;
       }
       isAnyEmpty |= isWithoutRecords(entry, inside.get());
-      List<Place> below = in(entry.path(), inside.get(), depth + 1);
+      List<BrokerDirectory> below = in(entry.path(), inside.get(), depth + 1);
       if (below.isEmpty()) {
         fruitless.put(entry, inside.get().isEmpty());
       } else {
         fruitful.add(entry.name());
       }
-      for (Place found : below) {
-        boolean isHere = found.kind() == Place.Kind.PARTITION && found.path().equals(entry.path());
+      for (BrokerDirectory found : below) {
+        boolean isHere = found.kind() == BrokerDirectory.Kind.PARTITION && found.path().equals(entry.path());
         (isHere ? partitions : further).add(found);
       }
     }
     if (further.isEmpty()
         && (isAnyEmpty || !partitions.isEmpty())
         && isOfOneBroker(view, partitions)) {
-      return List.of(new Place(directory, Place.Kind.LOG_DIR));
+      return List.of(new BrokerDirectory(directory, BrokerDirectory.Kind.LOG_DIR));
     }
     partitions.addAll(further);
     if (!partitions.isEmpty()) {
@@ -194,7 +194,7 @@ public final class PlaceFinder {
 
   /** A partition's directory in which no log is: empty, or with some small files only. */
   private static boolean isWithoutRecords(DirectoryEntry entry, List<DirectoryEntry> inside) {
-    return PartitionNames.proper(entry.name()).isPresent()
+    return AlteredNames.proper(entry.name()).isPresent()
         && inside.stream()
             .allMatch(
                 e ->
@@ -206,11 +206,11 @@ public final class PlaceFinder {
    * Whether the partition directories in one folder are of one broker, which has each partition
    * once. Copies of several brokers have names like {@code foo-0-1} and {@code foo-0-2}.
    */
-  private static boolean isOfOneBroker(EvidenceView view, List<Place> partitions) {
+  private static boolean isOfOneBroker(EvidenceView view, List<BrokerDirectory> partitions) {
     Map<TopicPartition, List<SameLog>> byName = new HashMap<>();
-    for (Place partition : partitions) {
+    for (BrokerDirectory partition : partitions) {
       SameLog log = new SameLog(view, partition.path());
-      for (TopicPartition name : PartitionNames.in(partition.path().getFileName().toString())) {
+      for (TopicPartition name : AlteredNames.in(partition.path().getFileName().toString())) {
         List<SameLog> others = byName.computeIfAbsent(name, n -> new ArrayList<>());
         if (others.stream().anyMatch(log::sharesBatches)) {
           return false;

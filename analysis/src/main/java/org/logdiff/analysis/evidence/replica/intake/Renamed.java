@@ -52,8 +52,8 @@ final class Renamed {
         new Held(
             broker,
             path,
-            PartitionNames.proper(name),
-            PartitionNames.in(name),
+            AlteredNames.proper(name),
+            AlteredNames.in(name),
             new SameLog(view, path));
     all.add(held);
     held.names().forEach(each -> byName.computeIfAbsent(each, n -> new ArrayList<>()).add(held));

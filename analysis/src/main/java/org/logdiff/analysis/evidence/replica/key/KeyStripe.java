@@ -89,15 +89,15 @@ final class KeyStripe {
 
   /** See {@link KeyUpdates.Taker}. */
   void take(long[] changes, int from, int to) {
-    for (int at = from; at < to; at += KeyChange.WORDS) {
+    for (int at = from; at < to; at += KeyUpdate.WORDS) {
       touched += touch(changes[at + 1]);
     }
-    for (int at = from; at < to; at += KeyChange.WORDS) {
-      long what = changes[at + KeyChange.WHAT];
-      if (KeyChange.isAdded(what)) {
+    for (int at = from; at < to; at += KeyUpdate.WORDS) {
+      long what = changes[at + KeyUpdate.WHAT];
+      if (KeyUpdate.isAdded(what)) {
         add(changes[at], changes[at + 1]);
       } else {
-        raise(changes[at], changes[at + 1], what, changes[at + KeyChange.STATE]);
+        raise(changes[at], changes[at + 1], what, changes[at + KeyUpdate.STATE]);
       }
     }
   }

@@ -15,7 +15,7 @@ public final class KeyUpdates {
   private final Taker taker;
   private final int[] count;
 
-  /** Of a {@link KeyChange}, or of a {@link KeyNote}. */
+  /** Of a {@link KeyUpdate}, or of a {@link KeyNote}. */
   private final int words;
 
   /** Changes that are collected for each stripe. */
@@ -35,7 +35,7 @@ public final class KeyUpdates {
   }
 
   public KeyUpdates(KeyTable table) {
-    this(table, table::take, KeyChange.WORDS);
+    this(table, table::take, KeyUpdate.WORDS);
   }
 
   KeyUpdates(KeyNotes notes) {
@@ -56,7 +56,7 @@ public final class KeyUpdates {
 
   /** See {@link KeyTable#add}. */
   public void add(KeyHash hash) {
-    change(hash, KeyChange.ADDED, KeyState.NONE);
+    change(hash, KeyUpdate.ADDED, KeyState.NONE);
   }
 
   /** See {@link KeyTable#raise}. */
@@ -80,9 +80,9 @@ public final class KeyUpdates {
     int at = (stripe * most + count[stripe]++) * words;
     changes[at] = hash.high();
     changes[at + 1] = hash.low();
-    changes[at + KeyChange.WHAT] = what;
-    if (words > KeyChange.STATE) {
-      changes[at + KeyChange.STATE] = state;
+    changes[at + KeyUpdate.WHAT] = what;
+    if (words > KeyUpdate.STATE) {
+      changes[at + KeyUpdate.STATE] = state;
     }
     if (count[stripe] == most) {
       flush(stripe);

@@ -24,10 +24,10 @@ public final class NoteWriter {
   /**
    * @param filter the keys whose records are wanted
    */
-  public NoteWriter(KeyNotes notes, KeyFilter filter) {
+  public NoteWriter(KeyNotes notes, TouchedKeyFilter filter) {
     this.notes = notes;
     updates = new KeyUpdates(notes);
-    filtered = filter == KeyFilter.NONE ? null : new TouchedKeys(updates, filter);
+    filtered = filter == TouchedKeyFilter.NONE ? null : new TouchedKeys(updates, filter);
   }
 
   /**

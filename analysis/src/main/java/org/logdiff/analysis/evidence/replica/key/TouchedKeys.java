@@ -1,7 +1,7 @@
 package org.logdiff.analysis.evidence.replica.key;
 
 /**
- * Hands on what one thread has to say of keys that a {@link KeyFilter} lets through. They are
+ * Hands on what one thread has to say of keys that a {@link TouchedKeyFilter} lets through. They are
  * looked up {@value #AT_ONCE} at a time: the filter is larger than the processor's nearest caches,
  * and the lookups of many do not wait for each other as those of one after the other do.
  */
@@ -9,14 +9,14 @@ public final class TouchedKeys {
   private static final int AT_ONCE = Long.SIZE;
 
   private final KeyUpdates updates;
-  private final KeyFilter filter;
+  private final TouchedKeyFilter filter;
   private final long[] highs = new long[AT_ONCE];
   private final long[] lows = new long[AT_ONCE];
   private final long[] masks = new long[AT_ONCE];
   private final long[] toStates = new long[AT_ONCE];
   private int count;
 
-  public TouchedKeys(KeyUpdates updates, KeyFilter filter) {
+  public TouchedKeys(KeyUpdates updates, TouchedKeyFilter filter) {
     this.updates = updates;
     this.filter = filter;
   }

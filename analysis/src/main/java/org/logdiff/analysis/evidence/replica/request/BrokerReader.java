@@ -34,9 +34,9 @@ final class BrokerReader {
   }
 
   /** Reads one argument; empty if nothing of it can be used, which the failures then say. */
-  Optional<Broker> read(String name, List<Path> paths) {
-    List<Broker.OwnLogDir> logDirs = new ArrayList<>();
-    List<Broker.OwnPartition> partitions = new ArrayList<>();
+  Optional<GivenBroker> read(String name, List<Path> paths) {
+    List<GivenBroker.OwnLogDir> logDirs = new ArrayList<>();
+    List<GivenBroker.OwnPartition> partitions = new ArrayList<>();
     for (Path path : paths) {
       try {
         read(name, path, logDirs, partitions);
@@ -46,14 +46,14 @@ final class BrokerReader {
         failures.add(Shown.path(path) + ": " + Unreadable.why(e));
       }
     }
-    Broker broker = new Broker(name, logDirs, partitions);
+    GivenBroker broker = new GivenBroker(name, logDirs, partitions);
     return (logDirs.isEmpty() && partitions.isEmpty()) || isOfSeveralNodes(broker)
         ? Optional.empty()
         : Optional.of(broker);
   }
 
   /** Joined by a comma are the log dirs of one broker only. */
-  private boolean isOfSeveralNodes(Broker broker) {
+  private boolean isOfSeveralNodes(GivenBroker broker) {
     Map<String, List<String>> byNode = new LinkedHashMap<>();
     for (LogDir logDir : broker.files().toList()) {
       logDir
@@ -82,7 +82,7 @@ final class BrokerReader {
   }
 
   private void read(
-      String name, Path path, List<Broker.OwnLogDir> logDirs, List<Broker.OwnPartition> partitions)
+      String name, Path path, List<GivenBroker.OwnLogDir> logDirs, List<GivenBroker.OwnPartition> partitions)
       throws IOException {
     DirectoryEntry entry = view.describe(path);
     if (entry == null) {
@@ -108,7 +108,7 @@ final class BrokerReader {
         entries.stream().anyMatch(e -> LogFileName.parse(e.name()).kind() == LogFileName.Kind.LOG);
     LogDirectory listing = LogDirectory.list(view, path).orElseThrow(() -> vanished(path));
     if (listing.hasMetaProperties() || (!hasLogs && !listing.partitions().isEmpty())) {
-      logDirs.add(new Broker.OwnLogDir(logDir(name, listing), listing));
+      logDirs.add(new GivenBroker.OwnLogDir(logDir(name, listing), listing));
     } else if (hasLogs) {
       addPartition(name, path, partitions);
     } else {
@@ -129,7 +129,7 @@ final class BrokerReader {
     return logDir;
   }
 
-  private void addPartition(String name, Path path, List<Broker.OwnPartition> partitions)
+  private void addPartition(String name, Path path, List<GivenBroker.OwnPartition> partitions)
       throws IOException {
     Path absolute = path.toAbsolutePath().normalize();
     Path fileName = absolute.getFileName();
@@ -145,7 +145,7 @@ final class BrokerReader {
         parent == null ? Optional.empty() : LogDirectory.list(view, parent);
     boolean isLogDir = listing.isPresent() && listing.get().hasMetaProperties();
     partitions.add(
-        new Broker.OwnPartition(
+        new GivenBroker.OwnPartition(
             isLogDir ? logDir(name, listing.get()) : LogDir.unknown(view, absolute), path));
   }
 

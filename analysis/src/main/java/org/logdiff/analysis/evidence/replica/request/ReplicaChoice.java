@@ -59,7 +59,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return Optional.empty();
     }
     List<Path> found = intake.brokers().get(0);
-    Optional<Broker> broker =
+    Optional<GivenBroker> broker =
         new BrokerReader(view, notes, failures)
             .read(names.ofOne(view, found, nameOf(view, found.get(0))), found);
     if (broker.isEmpty()) {
@@ -103,18 +103,18 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     return named.getFileName() == null ? named.toString() : named.getFileName().toString();
   }
 
-  private static List<Path> logDirs(Broker broker) {
+  private static List<Path> logDirs(GivenBroker broker) {
     return broker.files().filter(files -> files.meta().isPresent()).map(LogDir::path).toList();
   }
 
-  private static TreeMap<TopicPartition, List<ReplicaSource>> held(Broker broker) {
+  private static TreeMap<TopicPartition, List<ReplicaSource>> held(GivenBroker broker) {
     TreeMap<TopicPartition, List<ReplicaSource>> held = new TreeMap<>();
-    for (Broker.OwnLogDir dir : broker.logDirs()) {
+    for (GivenBroker.OwnLogDir dir : broker.logDirs()) {
       for (PartitionDirectoryName name : dir.listing().partitions()) {
         add(held, broker, dir.files(), dir.files().path().resolve(name.name()), name);
       }
     }
-    for (Broker.OwnPartition own : broker.partitionDirectories()) {
+    for (GivenBroker.OwnPartition own : broker.partitionDirectories()) {
       Path absolute = own.directory().toAbsolutePath().normalize();
       PartitionDirectoryName.parse(absolute.getFileName().toString())
           .ifPresent(name -> add(held, broker, own.parent(), own.directory(), name));
@@ -124,7 +124,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
 
   private static void add(
       TreeMap<TopicPartition, List<ReplicaSource>> held,
-      Broker broker,
+      GivenBroker broker,
       LogDir logDir,
       Path directory,
       PartitionDirectoryName name) {
@@ -159,7 +159,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
   }
 
   private static List<TopicPartition> candidates(
-      Broker broker, TreeMap<TopicPartition, List<ReplicaSource>> held) {
+      GivenBroker broker, TreeMap<TopicPartition, List<ReplicaSource>> held) {
     return held.keySet().stream()
         .filter(
             partition ->
@@ -168,7 +168,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
   }
 
   private static Optional<TopicPartition> only(
-      Broker broker, TreeMap<TopicPartition, List<ReplicaSource>> held, List<String> failures) {
+      GivenBroker broker, TreeMap<TopicPartition, List<ReplicaSource>> held, List<String> failures) {
     List<TopicPartition> candidates = candidates(broker, held);
     if (candidates.size() == 1) {
       return Optional.of(candidates.get(0));

@@ -39,13 +39,13 @@ import org.logdiff.format.privacy.Shown;
 /** Finds out which replicas of which partitions a request means, and what is wrong with it. */
 public final class RequestResolver {
   /** Whatever the order in which they were given, so that the answer is the same. */
-  private static final Comparator<Broker> BY_NODE_ID =
-      Comparator.comparing(Broker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
-          .thenComparing(Broker::name);
+  private static final Comparator<GivenBroker> BY_NODE_ID =
+      Comparator.comparing(GivenBroker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
+          .thenComparing(GivenBroker::name);
 
   private final EvidenceView view;
   private final PartitionSelection selection;
-  private final Scope scope;
+  private final ResolverScope scope;
   private final boolean namesNodes;
   private final BrokerNames brokerNames;
   private final boolean ignoresIds;
@@ -61,7 +61,7 @@ public final class RequestResolver {
   private final SortedMap<TopicPartition, List<String>> leftOut = new TreeMap<>();
   private final Map<Integer, String> namesByNodeId = new HashMap<>();
   private final Set<TopicPartition> unread = new TreeSet<>();
-  private final List<Broker> collected = new ArrayList<>();
+  private final List<GivenBroker> collected = new ArrayList<>();
   private final DeletedReplicas deleted = new DeletedReplicas();
   private FetchedCluster fetched = new FetchedCluster(List.of());
   private boolean areAllRead;
@@ -85,7 +85,7 @@ public final class RequestResolver {
       boolean namesNodes,
       BrokerNames brokerNames,
       boolean ignoresIds) {
-    this(view, given, selection, namesNodes, brokerNames, ignoresIds, Scope.WHOLE);
+    this(view, given, selection, namesNodes, brokerNames, ignoresIds, ResolverScope.WHOLE);
   }
 
   /** The same for some partitions of a run. */
@@ -96,7 +96,7 @@ public final class RequestResolver {
       boolean namesNodes,
       BrokerNames brokerNames,
       boolean ignoresIds,
-      Scope scope) {
+      ResolverScope scope) {
     this.view = view;
     this.scope = scope;
     this.selection = selection;
@@ -133,7 +133,7 @@ public final class RequestResolver {
     return brokerNames;
   }
 
-  public Scope scope() {
+  public ResolverScope scope() {
     return scope;
   }
 
@@ -174,7 +174,7 @@ public final class RequestResolver {
         .anyMatch(this::mayLeaveOutPartitionsOf);
   }
 
-  private boolean mayLeaveOutPartitionsOf(Broker broker) {
+  private boolean mayLeaveOutPartitionsOf(GivenBroker broker) {
     List<TopicPartition> listed =
         broker
             .files()
@@ -198,7 +198,7 @@ public final class RequestResolver {
     if (isSameTwice() || areOfSeveralForms()) {
       return new TreeMap<>();
     }
-    List<Broker> brokers = joinNodes(readBrokers());
+    List<GivenBroker> brokers = joinNodes(readBrokers());
     if (brokers.size() < 2 && !fetched.isAnyUnread() && !scope.hasOtherResults()) {
       if (failures.isEmpty() && !brokers.isEmpty()) {
         onlyOneBroker =
@@ -236,7 +236,7 @@ public final class RequestResolver {
     if (isSameTwice() || areOfSeveralForms()) {
       return new TreeMap<>();
     }
-    List<Broker> brokers = joinNodes(readBrokers());
+    List<GivenBroker> brokers = joinNodes(readBrokers());
     if (isOfSeveralClusters(brokers)) {
       return new TreeMap<>();
     }
@@ -299,17 +299,17 @@ public final class RequestResolver {
     return isSame;
   }
 
-  private List<Broker> readBrokers() {
+  private List<GivenBroker> readBrokers() {
     List<String> names = DirectoryNames.ofBrokers(view, directories, namesNodes, brokerNames);
     BrokerReader reader = new BrokerReader(view, notes, failures);
-    List<Broker> brokers = new ArrayList<>();
+    List<GivenBroker> brokers = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {
       reader.read(names.get(i), directories.get(i)).ifPresent(brokers::add);
     }
     fetched =
         new FetchedCluster(
             brokers.stream()
-                .flatMap(Broker::files)
+                .flatMap(GivenBroker::files)
                 .flatMap(own -> own.fetched().stream())
                 .toList());
     areAllRead &= brokers.size() == directories.size() || failures.isEmpty();
@@ -317,15 +317,15 @@ public final class RequestResolver {
   }
 
   /** A node counts once, also if it is given as single partition directories or as two copies. */
-  private List<Broker> joinNodes(List<Broker> brokers) {
-    Map<String, Broker> joined = new LinkedHashMap<>();
-    for (Broker broker : brokers) {
+  private List<GivenBroker> joinNodes(List<GivenBroker> brokers) {
+    Map<String, GivenBroker> joined = new LinkedHashMap<>();
+    for (GivenBroker broker : brokers) {
       String identity =
           broker
               .nodeId()
               .map(id -> broker.clusterId().orElse("") + " node " + id)
               .orElse("name " + broker.name());
-      Broker known = joined.get(identity);
+      GivenBroker known = joined.get(identity);
       if (known == null) {
         joined.put(identity, broker);
         continue;
@@ -336,21 +336,21 @@ public final class RequestResolver {
               "treated as one broker with " + known.name(),
               "both log dirs have node id " + broker.nodeId().orElseThrow(),
               false));
-      List<Broker.OwnLogDir> dirs = new ArrayList<>(known.logDirs());
+      List<GivenBroker.OwnLogDir> dirs = new ArrayList<>(known.logDirs());
       dirs.addAll(broker.logDirs());
-      List<Broker.OwnPartition> partitions = new ArrayList<>(known.partitionDirectories());
+      List<GivenBroker.OwnPartition> partitions = new ArrayList<>(known.partitionDirectories());
       partitions.addAll(broker.partitionDirectories());
-      joined.put(identity, new Broker(known.name(), dirs, partitions));
+      joined.put(identity, new GivenBroker(known.name(), dirs, partitions));
     }
     return List.copyOf(joined.values());
   }
 
-  private boolean isOfSeveralClusters(List<Broker> brokers) {
+  private boolean isOfSeveralClusters(List<GivenBroker> brokers) {
     if (ignoresIds) {
       return false;
     }
     Map<String, List<String>> byCluster = new LinkedHashMap<>();
-    for (Broker broker : brokers) {
+    for (GivenBroker broker : brokers) {
       broker
           .clusterId()
           .ifPresent(
@@ -369,9 +369,9 @@ public final class RequestResolver {
     return true;
   }
 
-  private void collect(Broker broker) {
+  private void collect(GivenBroker broker) {
     Map<TopicPartition, List<ReplicaSource>> own = new TreeMap<>();
-    for (Broker.OwnLogDir dir : broker.logDirs()) {
+    for (GivenBroker.OwnLogDir dir : broker.logDirs()) {
       logDirs.putIfAbsent(dir.files().path(), broker.name());
       broker.nodeId().ifPresent(id -> namesByNodeId.putIfAbsent(id, broker.name()));
       for (PartitionDirectoryName name : dir.listing().partitions()) {
@@ -379,7 +379,7 @@ public final class RequestResolver {
       }
       dir.listing().unrecognised().forEach(entry -> noteImpostor(broker, entry));
     }
-    for (Broker.OwnPartition partition : broker.partitionDirectories()) {
+    for (GivenBroker.OwnPartition partition : broker.partitionDirectories()) {
       if (partition.parent().meta().isPresent()) {
         logDirs.putIfAbsent(partition.parent().path(), broker.name());
       }
@@ -403,9 +403,9 @@ public final class RequestResolver {
    * A broker rewrites its recovery points when it gives a replica up ({@code
    * LogManager.asyncDelete}).
    */
-  private void noteLeftOut(Broker broker) {
+  private void noteLeftOut(GivenBroker broker) {
     Set<TopicPartition> listed = new HashSet<>();
-    for (Broker.OwnLogDir dir : broker.logDirs()) {
+    for (GivenBroker.OwnLogDir dir : broker.logDirs()) {
       dir.files()
           .recoveryPoints()
           .filter(checkpoint -> !dir.files().isInUse())
@@ -446,7 +446,7 @@ public final class RequestResolver {
 
   private void add(
       Map<TopicPartition, List<ReplicaSource>> own,
-      Broker broker,
+      GivenBroker broker,
       LogDir logDir,
       Path directory,
       PartitionDirectoryName name) {
@@ -490,7 +490,7 @@ public final class RequestResolver {
   }
 
   /** What has a partition's name, and is a file or a link that leads nowhere. */
-  private void noteImpostor(Broker broker, DirectoryEntry entry) {
+  private void noteImpostor(GivenBroker broker, DirectoryEntry entry) {
     PartitionDirectoryName.parse(entry.name())
         .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
         .ifPresent(

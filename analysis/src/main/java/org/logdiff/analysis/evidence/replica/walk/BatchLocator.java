@@ -45,17 +45,17 @@ public final class BatchLocator {
    *
    * @return empty if a batch straddles the offset or the way there is not clear
    */
-  Optional<Place> firstAtOrAbove(Replica replica, long offset) throws IOException {
+  Optional<LogPosition> firstAtOrAbove(Replica replica, long offset) throws IOException {
     if (offset >= replica.logEndOffset()) {
-      return Optional.of(Place.endOf(replica));
+      return Optional.of(LogPosition.endOf(replica));
     }
     int number = replica.segmentOf(offset);
     Segment segment = replica.segments().get(number);
     if (offset <= segment.baseOffset()) {
-      return Optional.of(Place.startOf(replica, number));
+      return Optional.of(LogPosition.startOf(replica, number));
     }
     long from = hint(segment, offset);
-    Optional<Place> found = walk(replica, number, from, offset);
+    Optional<LogPosition> found = walk(replica, number, from, offset);
     return found.isPresent() || from == 0 ? found : walk(replica, number, 0, offset);
   }
 
@@ -215,7 +215,7 @@ public final class BatchLocator {
     return batch.isPresent() && batch.get().baseOffset() < offset ? position : 0;
   }
 
-  private Optional<Place> walk(Replica replica, int number, long from, long offset)
+  private Optional<LogPosition> walk(Replica replica, int number, long from, long offset)
       throws IOException {
     Segment segment = replica.segments().get(number);
     long size = segment.sizeBytes();
@@ -230,7 +230,7 @@ public final class BatchLocator {
       }
       RecordBatchHeader batch = found.get();
       if (batch.baseOffset() >= offset) {
-        return Optional.of(new Place(number, position, lastOffset + 1));
+        return Optional.of(new LogPosition(number, position, lastOffset + 1));
       }
       if (batch.lastOffset() >= offset) {
         return Optional.empty();
@@ -238,7 +238,7 @@ public final class BatchLocator {
       lastOffset = batch.lastOffset();
       position += batch.sizeBytes();
     }
-    return Optional.of(Place.startOf(replica, number + 1));
+    return Optional.of(LogPosition.startOf(replica, number + 1));
   }
 
   private static boolean isPlausible(RecordBatchHeader batch, long room) {

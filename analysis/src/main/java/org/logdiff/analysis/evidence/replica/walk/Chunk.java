@@ -12,7 +12,7 @@ import org.logdiff.analysis.evidence.replica.Replica;
  * @param from per replica
  * @param to per replica, exclusive
  */
-record Chunk(int parts, List<Place> from, List<Place> to, long sizeBytes) {
+record Chunk(int parts, List<LogPosition> from, List<LogPosition> to, long sizeBytes) {
   Chunk {
     from = List.copyOf(from);
     to = List.copyOf(to);
@@ -20,11 +20,11 @@ record Chunk(int parts, List<Place> from, List<Place> to, long sizeBytes) {
 
   /** The same without the stretches that are not wanted. */
   Chunk only(ParallelWalk.Wanted wanted, List<Replica> replicas) {
-    List<Place> starts = new ArrayList<>(from);
-    List<Place> ends = new ArrayList<>(to);
+    List<LogPosition> starts = new ArrayList<>(from);
+    List<LogPosition> ends = new ArrayList<>(to);
     for (int r = 0; r < replicas.size(); r++) {
       if (!wanted.hasAny(r, from.get(r).expectedOffset(), to.get(r).expectedOffset() - 1)) {
-        starts.set(r, Place.endOf(replicas.get(r)));
+        starts.set(r, LogPosition.endOf(replicas.get(r)));
         ends.set(r, starts.get(r));
       }
     }

@@ -33,9 +33,9 @@ final class ChunkPlan {
 
   List<Chunk> chunks() throws IOException {
     List<Long> offsets = new ArrayList<>();
-    List<List<Place>> cuts = new ArrayList<>();
+    List<List<LogPosition>> cuts = new ArrayList<>();
     offsets.add(lowestOffset());
-    cuts.add(replicas.stream().map(replica -> Place.startOf(replica, 0)).toList());
+    cuts.add(replicas.stream().map(replica -> LogPosition.startOf(replica, 0)).toList());
     Replica largest = replicas.get(0);
     for (Replica replica : replicas) {
       if (replica.sizeBytes() > largest.sizeBytes()) {
@@ -59,7 +59,7 @@ final class ChunkPlan {
         }
       }
     }
-    cuts.add(replicas.stream().map(Place::endOf).toList());
+    cuts.add(replicas.stream().map(LogPosition::endOf).toList());
     List<Chunk> chunks = new ArrayList<>();
     for (int i = 0; i + 1 < cuts.size(); i++) {
       chunks.add(
@@ -83,12 +83,12 @@ final class ChunkPlan {
     return replicas.stream().mapToLong(r -> r.segments().get(0).baseOffset()).min().orElse(0);
   }
 
-  private void cutNear(Segment segment, long position, List<Long> offsets, List<List<Place>> cuts)
+  private void cutNear(Segment segment, long position, List<Long> offsets, List<List<LogPosition>> cuts)
       throws IOException {
     long offset = batchNear(segment, position);
     for (int i = 0; i < TRIES_PER_CUT && offset >= 0; i++) {
       if (offset > offsets.get(offsets.size() - 1)) {
-        Optional<List<Place>> cut = cutAt(offset);
+        Optional<List<LogPosition>> cut = cutAt(offset);
         if (cut.isPresent() && isOrdered(cuts.get(cuts.size() - 1), cut.get())) {
           offsets.add(offset);
           cuts.add(cut.get());
@@ -99,10 +99,10 @@ final class ChunkPlan {
     }
   }
 
-  private Optional<List<Place>> cutAt(long offset) throws IOException {
-    List<Place> cut = new ArrayList<>();
+  private Optional<List<LogPosition>> cutAt(long offset) throws IOException {
+    List<LogPosition> cut = new ArrayList<>();
     for (Replica replica : replicas) {
-      Optional<Place> place = locator.firstAtOrAbove(replica, offset);
+      Optional<LogPosition> place = locator.firstAtOrAbove(replica, offset);
       if (place.isEmpty()) {
         return Optional.empty();
       }
@@ -112,10 +112,10 @@ final class ChunkPlan {
   }
 
   /** Damaged offsets could lead backwards. */
-  private static boolean isOrdered(List<Place> before, List<Place> after) {
+  private static boolean isOrdered(List<LogPosition> before, List<LogPosition> after) {
     for (int r = 0; r < before.size(); r++) {
-      Place a = before.get(r);
-      Place b = after.get(r);
+      LogPosition a = before.get(r);
+      LogPosition b = after.get(r);
       if (b.segment() < a.segment()
           || (b.segment() == a.segment() && b.position() < a.position())) {
         return false;
@@ -144,7 +144,7 @@ final class ChunkPlan {
     return baseOffset;
   }
 
-  static long size(List<Replica> replicas, List<Place> from, List<Place> to) {
+  static long size(List<Replica> replicas, List<LogPosition> from, List<LogPosition> to) {
     long size = 0;
     for (int r = 0; r < replicas.size(); r++) {
       size += bytesBefore(replicas.get(r), to.get(r)) - bytesBefore(replicas.get(r), from.get(r));
@@ -152,7 +152,7 @@ final class ChunkPlan {
     return size;
   }
 
-  private static long bytesBefore(Replica replica, Place place) {
+  private static long bytesBefore(Replica replica, LogPosition place) {
     long bytes = place.position();
     for (int i = 0; i < place.segment(); i++) {
       bytes += replica.segments().get(i).sizeBytes();

@@ -171,13 +171,13 @@ public final class OffsetRanges {
    * The parts of the ranges from one offset to another, both inclusive, at most so many, and
    * whether some are not told apart.
    */
-  public Candidates candidates(long from, long to, int most) {
+  public CandidateOffsets candidates(long from, long to, int most) {
     List<OffsetRange> ranges = within(from, to, most);
     boolean isLimited =
         ranges.size() == most
             && firstEndingAtOrAbove(from) + most < count
             && first(firstEndingAtOrAbove(from) + most) <= to;
-    return new Candidates(ranges, isLimited || isWidened(from, to));
+    return new CandidateOffsets(ranges, isLimited || isWidened(from, to));
   }
 
   /** Whether an offset between two, both inclusive, lies in the range that covers many. */

@@ -16,7 +16,7 @@ public final class ReplicaCursor {
   private final SegmentCursor spans = new SegmentCursor();
   private final RecordCursor records = new RecordCursor();
 
-  private Place to;
+  private LogPosition to;
   private int segment;
   private boolean isOpen;
   private long expectedOffset;
@@ -28,7 +28,7 @@ public final class ReplicaCursor {
     this.replica = replica;
   }
 
-  void open(Place from, Place until) {
+  void open(LogPosition from, LogPosition until) {
     to = until;
     segment = from.segment();
     isOpen = false;

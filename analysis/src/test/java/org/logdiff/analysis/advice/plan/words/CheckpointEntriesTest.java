@@ -99,7 +99,7 @@ class CheckpointEntriesTest {
   void aDirectoryIsMovedOnlyOnceItsEntryIsGone() throws Exception {
     Path directory = Files.createDirectory(logDir.resolve("foo-0"));
     file(CLEANER).write(Map.of(FOO, 7L, BAR, 8L));
-    Command move = BrokerFiles.moveReplicasAway(List.of("foo-0")).get(0);
+    Command move = HostCommands.moveReplicasAway(List.of("foo-0")).get(0);
     assertNotEquals(0, run("sh", Command.of("cp() { false; };").and(move.parts())));
     assertTrue(Files.exists(directory));
     assertEquals(Map.of(FOO, 7L, BAR, 8L), file(CLEANER).read());
@@ -118,7 +118,7 @@ class CheckpointEntriesTest {
       entries.put(new TopicPartition("foo", each), 7L);
     }
     file(CLEANER).write(entries);
-    Command move = BrokerFiles.moveReplicasAway(names).get(0);
+    Command move = HostCommands.moveReplicasAway(names).get(0);
     PartitionLists lists =
         new PartitionLists(List.of(new AdviceBuilder("Move").say("Move them.", move).build()));
     Command shortened = lists.shortened(move);
@@ -134,7 +134,7 @@ class CheckpointEntriesTest {
     Files.createDirectories(logDir.resolve("foo-0.1-stray/records"));
     file(CLEANER).write(Map.of(FOO, 7L, BAR, 8L));
     file(LOG_START).write(Map.of(FOO, 5L, BAR, 6L));
-    Command put = BrokerFiles.putInPlace("foo-0.1-stray", "foo-0");
+    Command put = HostCommands.putInPlace("foo-0.1-stray", "foo-0");
     assertEquals(0, run("sh", put));
     assertEquals(Map.of(BAR, 8L), file(CLEANER).read());
     assertEquals(Map.of(BAR, 6L), file(LOG_START).read());
@@ -150,7 +150,7 @@ class CheckpointEntriesTest {
     Path directory = Files.createDirectory(logDir.resolve("foo-0"));
     Files.createFile(directory.resolve("0.log.deleted"));
     file(CLEANER).write(Map.of(FOO, 7L));
-    assertEquals(0, run("sh", BrokerFiles.undelete("foo-0", List.of("foo-0/0.log.deleted"))));
+    assertEquals(0, run("sh", HostCommands.undelete("foo-0", List.of("foo-0/0.log.deleted"))));
     assertEquals(Map.of(), file(CLEANER).read());
     assertTrue(Files.exists(directory.resolve("0.log")));
   }

@@ -49,9 +49,9 @@ import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.diagnosis.assess.Detail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
-import org.logdiff.analysis.diagnosis.transaction.health.Figures;
+import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.health.MissingState;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook.Reason;
@@ -130,7 +130,7 @@ class TransactionSurveyTest {
         CheckRequest.builder().broker(write(broker).get(0).get(0)).build(), Progress.NONE);
   }
 
-  private static List<Detail.Timeout> timeoutsIn(CheckReport report) {
+  private static List<FindingDetail.Timeout> timeoutsIn(CheckReport report) {
     return report.partitions().stream()
         .flatMap(each -> each.findings().stream())
         .flatMap(each -> Stream.ofNullable(each.detail().timeout()))
@@ -392,7 +392,7 @@ class TransactionSurveyTest {
           broker.entry(EMPTY, epoch, 80);
         }
         broker.entry(ONGOING, epoch, 90).data(epoch, 91).goesOn(100);
-        Detail.Timeout timeout = new Detail.Timeout(PRODUCER, WrittenBroker.ms(150), 4, false);
+        FindingDetail.Timeout timeout = new FindingDetail.Timeout(PRODUCER, WrittenBroker.ms(150), 4, false);
         SurveyReport survey = survey(broker, broker);
         ComparisonReport comparison = compare(broker);
         assertEquals(Optional.of(timeout), survey.blocked().get(0).worst().timeout());
@@ -635,7 +635,7 @@ class TransactionSurveyTest {
               EvidenceView.shared(),
               new TransactionsRequest(
                   List.of(logDir), Optional.of("foo-0"), TransactionFilter.ALL, 100),
-              new OtherBrokers(others, OptionalInt.of(1), RunningBrokers.NONE),
+              new OtherBrokers(others, OptionalInt.of(1), OpenOnBrokers.NONE),
               BrokerNames.STORED,
               Progress.NONE);
       assertEquals(
@@ -1071,8 +1071,8 @@ class TransactionSurveyTest {
               .metadataEnds(copied)
               .running();
       String name = "seed " + seed;
-      Optional<Detail.Timeout> timeout =
-          Optional.of(new Detail.Timeout(PRODUCER, ms(70), 2, copied > 70)).filter(any -> hasEntry);
+      Optional<FindingDetail.Timeout> timeout =
+          Optional.of(new FindingDetail.Timeout(PRODUCER, ms(70), 2, copied > 70)).filter(any -> hasEntry);
       SurveyReport survey = survey(broker);
       assertEquals(timeout, survey.blocked().get(0).worst().timeout(), name);
       ComparisonReport comparison = compare(broker);
@@ -1583,8 +1583,8 @@ class TransactionSurveyTest {
           .marker(PRODUCER, 0, 10 * i + (i == 19 ? 5 : 1), i % 4 != 0);
     }
     SurveyReport report = survey(broker, broker);
-    Figures expected =
-        new Figures(
+    HealthFigures expected =
+        new HealthFigures(
             15, 5, 0, 0, 0.25, 1000L, 5000L, 20 / 195.0, 4.0, 0, 24 / 195.0, ms(0), ms(195));
     assertEquals(List.of(new SurveyReport.OfTopic("foo", expected)), report.topics());
     assertEquals(expected, report.producers().get(0).figures());
@@ -1613,7 +1613,7 @@ class TransactionSurveyTest {
             .marker(PRODUCER, 0, 12, true)
             .data(0, LONG_AGO)
             .marker(PRODUCER, 0, 14, false);
-    Figures figures = survey(broker).topics().get(0).figures();
+    HealthFigures figures = survey(broker).topics().get(0).figures();
     assertEquals(
         List.of(1L, 1L, 1L), List.of(figures.committed(), figures.aborted(), figures.untimed()));
     assertEquals(2000, figures.percentile99Ms());

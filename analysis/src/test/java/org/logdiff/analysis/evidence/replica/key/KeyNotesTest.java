@@ -71,7 +71,7 @@ class KeyNotesTest {
     PagePool pool = new PagePool(AMPLE_BYTES);
     KeyTable table = new KeyTable(pool);
     KeyNotes notes = new KeyNotes(table, pool);
-    NoteWriter writer = new NoteWriter(notes, KeyFilter.NONE);
+    NoteWriter writer = new NoteWriter(notes, TouchedKeyFilter.NONE);
     writer.write(hash(1), 0, 1, false, false, true);
     writer.flush();
     writer.enterBatch(1, 0, offset);
@@ -121,7 +121,7 @@ class KeyNotesTest {
         THREADS,
         thread -> {
           Random random = new Random(thread);
-          NoteWriter updates = new NoteWriter(notes, KeyFilter.NONE);
+          NoteWriter updates = new NoteWriter(notes, TouchedKeyFilter.NONE);
           for (int i = 0; i < CHANGES / THREADS; i++) {
             int key = random.nextInt(KEYS);
             long state = KeyState.of(random.nextInt(CHANGES), random.nextBoolean());

@@ -19,7 +19,7 @@ class OffsetRangesTest {
       ranges.add(first, first);
     }
     assertEquals(
-        new Candidates(List.of(new OffsetRange(1, 1), new OffsetRange(3, 5)), true),
+        new CandidateOffsets(List.of(new OffsetRange(1, 1), new OffsetRange(3, 5)), true),
         ranges.candidates(0, 9, 2));
     assertFalse(ranges.candidates(0, 9, 3).isCut());
     assertEquals(OptionalLong.of(3), ranges.candidates(2, 4, 2).only());

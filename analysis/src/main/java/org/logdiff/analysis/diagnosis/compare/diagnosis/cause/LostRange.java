@@ -17,9 +17,9 @@ import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseWords;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Doubt;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.EmptyRanges.Range;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Inquiry;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCause;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.RangeLosses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.RangeLosses.Loss;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
@@ -85,8 +85,8 @@ public final class LostRange implements CauseAcrossKeys {
   }
 
   @Override
-  public void noteSample(int key, List<Explanation> explanations) throws IOException {
-    for (Explanation each : explanations) {
+  public void noteSample(int key, List<PossibleCauses> explanations) throws IOException {
+    for (PossibleCauses each : explanations) {
       if (!(each.best().event() instanceof Doubt)) {
         losses.addHolder(each.difference());
       }
@@ -99,7 +99,7 @@ public final class LostRange implements CauseAcrossKeys {
     }
   }
 
-  private static boolean mayBeLost(Explanation each) {
+  private static boolean mayBeLost(PossibleCauses each) {
     return !(each.best().event() instanceof Doubt)
         && !(each.tombstone() instanceof Tombstone.Exists)
         && !(each.tombstone() instanceof Tombstone.Ahead);
@@ -110,16 +110,16 @@ public final class LostRange implements CauseAcrossKeys {
   }
 
   @Override
-  public List<Explanation> revise(int key, List<Explanation> some, CauseSearch search)
+  public List<PossibleCauses> revise(int key, List<PossibleCauses> some, CauseSearch search)
       throws IOException {
-    List<Explanation> revised = new ArrayList<>(some.size());
-    for (Explanation each : some) {
+    List<PossibleCauses> revised = new ArrayList<>(some.size());
+    for (PossibleCauses each : some) {
       revised.add(mayBeLost(each) ? revise(each, search) : each);
     }
     return revised;
   }
 
-  private Explanation revise(Explanation each, CauseSearch search) throws IOException {
+  private PossibleCauses revise(PossibleCauses each, CauseSearch search) throws IOException {
     Difference difference = each.difference();
     Optional<Loss> loss = losses.of(difference);
     if (loss.isPresent()) {
@@ -140,7 +140,7 @@ public final class LostRange implements CauseAcrossKeys {
         : each;
   }
 
-  private Explanation with(Explanation each, Loss loss) throws IOException {
+  private PossibleCauses with(PossibleCauses each, Loss loss) throws IOException {
     List<PossibleCause> causes = new ArrayList<>();
     Map<Integer, Range> unlisted = new LinkedHashMap<>(loss.ranges());
     for (PossibleCause cause : each.causes()) {
@@ -161,7 +161,7 @@ public final class LostRange implements CauseAcrossKeys {
         .forEach(cause -> unlisted.remove(cause.replica()));
     unlisted.forEach(
         (loser, range) -> causes.add(new PossibleCause(loser, loss.support(), Event.in(range))));
-    return new Explanation(each.difference(), each.tombstone(), causes, each.inSync());
+    return new PossibleCauses(each.difference(), each.tombstone(), causes, each.inSync());
   }
 
   /** The support that a deletion keeps beside the lost range; empty if it is ruled out. */

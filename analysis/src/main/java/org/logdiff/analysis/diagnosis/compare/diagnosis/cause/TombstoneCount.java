@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseAcrossKeys;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseSearch;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCause;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Support;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyGroups;
@@ -93,7 +93,7 @@ final class TombstoneCount implements CauseAcrossKeys {
   }
 
   @Override
-  public void noteSample(int key, List<Explanation> explanations) {
+  public void noteSample(int key, List<PossibleCauses> explanations) {
     mayBeDeleted.set(key, explanations.stream().anyMatch(TombstoneCount::needsOffset));
   }
 
@@ -185,7 +185,7 @@ final class TombstoneCount implements CauseAcrossKeys {
     return demand;
   }
 
-  private static boolean needsOffset(Explanation explanation) {
+  private static boolean needsOffset(PossibleCauses explanation) {
     return explanation.best().event() instanceof ReplicaEvent.Deletion
         && explanation.has(MissedTombstone.Removed.class);
   }
@@ -194,8 +194,8 @@ final class TombstoneCount implements CauseAcrossKeys {
    * Empty if the key is not counted: a log has a later record that can explain it, or the only
    * other cause is that the value was never committed.
    */
-  private Optional<Rivals> rivalsOf(int key, List<Explanation> explanations) {
-    for (Explanation each : explanations) {
+  private Optional<Rivals> rivalsOf(int key, List<PossibleCauses> explanations) {
+    for (PossibleCauses each : explanations) {
       if (needsOffset(each) && each.difference().offset() == groups.highestOffset(key)) {
         boolean mayBeLost = each.causes().stream().anyMatch(TombstoneCount::isLossWithoutOffset);
         if (!each.has(OtherOutcome.Event.class)) {
@@ -217,7 +217,7 @@ final class TombstoneCount implements CauseAcrossKeys {
    * tombstone.
    */
   @Override
-  public List<Explanation> revise(int key, List<Explanation> explanations, CauseSearch search) {
+  public List<PossibleCauses> revise(int key, List<PossibleCauses> explanations, CauseSearch search) {
     Rivals rivals = shortages.isEmpty() ? null : rivalsOf(key, explanations).orElse(null);
     OffsetShortage shortage = shortages.get(rivals);
     if (shortage == null) {
@@ -228,8 +228,8 @@ final class TombstoneCount implements CauseAcrossKeys {
     if (rivals == Rivals.NONE && !isAmongThem) {
       return explanations;
     }
-    Explanation.Count count =
-        new Explanation.Count(
+    PossibleCauses.Count count =
+        new PossibleCauses.Count(
             shortage,
             isAmongThem
                 && rivals != Rivals.LOST_VALUE_OR_OTHER_OUTCOME
@@ -239,7 +239,7 @@ final class TombstoneCount implements CauseAcrossKeys {
         .toList();
   }
 
-  private static Explanation withLikelyLoss(Explanation explanation, Explanation.Count count) {
+  private static PossibleCauses withLikelyLoss(PossibleCauses explanation, PossibleCauses.Count count) {
     List<PossibleCause> causes = new ArrayList<>();
     for (PossibleCause cause : explanation.causes()) {
       causes.add(
@@ -256,7 +256,7 @@ final class TombstoneCount implements CauseAcrossKeys {
                   causes.add(
                       new PossibleCause(loser, Support.TRACED, new LostRange.Unexplained())));
     }
-    return new Explanation(
+    return new PossibleCauses(
         explanation.difference(), explanation.tombstone(), causes, explanation.inSync(), count);
   }
 }

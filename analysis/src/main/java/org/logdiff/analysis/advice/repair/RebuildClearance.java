@@ -1,0 +1,26 @@
+package org.logdiff.analysis.advice.repair;
+
+/** What the gate says about dropping a replica: what could undo that, or why it must wait. */
+public enum RebuildClearance {
+  /** A follower stops at a batch with a wrong checksum, so the new replica would never catch up. */
+  SOURCE_IS_DAMAGED,
+  /** The copies prove a key otherwise than the plan's sources have it. */
+  CONTRADICTED,
+  /** The script has tried to fetch the replica and failed, and the broker would delete it. */
+  NOT_SAVED,
+  IN_BACKUP,
+  /** The operator moves the directory away, and keeps it. */
+  DIRECTORY_IS_KEPT,
+  /** The replica differs from the others only in keys whose values are saved. */
+  KEYS_ARE_SAVED,
+  /** The script has no logdiff to fetch with, and the operator has confirmed a backup. */
+  COPIED_BY_HAND;
+
+  public boolean isRefused() {
+    return this == SOURCE_IS_DAMAGED;
+  }
+
+  public boolean needsApproval() {
+    return this == CONTRADICTED || this == NOT_SAVED;
+  }
+}
