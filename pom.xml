@@ -309,35 +309,6 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
-          <!-- What a release has exported stays: see tools/record-release. -->
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
-          <configuration>
-            <oldVersion>
-              <file>
-                <path>${project.basedir}/src/test/released/exported.jar</path>
-              </file>
-            </oldVersion>
-            <parameter>
-              <onlyModified>true</onlyModified>
-              <!-- The jar has the exported packages only. -->
-              <ignoreMissingClasses>true</ignoreMissingClasses>
-              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-            </parameter>
-          </configuration>
-          <executions>
-            <execution>
-              <id>exported</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.12.0</version>

@@ -35,7 +35,6 @@ import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.replica.request.ReplicaChoice;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
@@ -108,14 +107,12 @@ public final class CleaningReplay {
   }
 
   /** As {@link #run(CleaningRequest, Outputs, Progress)}, in the view of a run. */
-  @Internal
   public static CleaningReport run(
       EvidenceView view, CleaningRequest request, Outputs outputs, Progress progress) {
     return run(view, request, outputs, BrokerNames.STORED, progress);
   }
 
   /** The same, with brokers named as the command line names them. */
-  @Internal
   @SuppressWarnings("exports")
   public static CleaningReport run(
       CleaningRequest request, Outputs outputs, BrokerNames names, Progress progress) {
@@ -125,7 +122,6 @@ public final class CleaningReplay {
   }
 
   /** As {@link #run(CleaningRequest, Outputs, BrokerNames, Progress)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static CleaningReport run(
       EvidenceView view,

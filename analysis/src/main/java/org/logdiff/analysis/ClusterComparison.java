@@ -57,7 +57,6 @@ import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -136,7 +135,6 @@ public final class ClusterComparison {
   }
 
   /** As {@link #ClusterComparison(ComparisonRequest)}, in the view of a run. */
-  @Internal
   public ClusterComparison(EvidenceView view, ComparisonRequest request) {
     this(view, request, new PagePool(request.memoryBytes()), ResolverScope.WHOLE);
   }
@@ -218,7 +216,6 @@ public final class ClusterComparison {
   }
 
   /** As {@link #then(ComparisonRequest)}, in the view of a run. */
-  @Internal
   public ClusterComparison then(EvidenceView nextView, ComparisonRequest next) {
     return new ClusterComparison(nextView, next, memory, ResolverScope.WHOLE);
   }
@@ -357,7 +354,6 @@ public final class ClusterComparison {
   }
 
   /** As {@link #compare(List, Progress)}, but the reports list only the examples of each loss. */
-  @Internal
   public Outcomes compareByLoss(List<TopicPartition> partitions, Progress progress) {
     return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }

@@ -23,7 +23,6 @@ import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -53,7 +52,6 @@ public final class Comparison {
    * The report of {@link #run}, with only the examples of each loss, and with the assessments and
    * the plan.
    */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(ComparisonRequest request, Progress progress) {
     try (EvidenceView view = EvidenceView.shared().newRun()) {
@@ -62,7 +60,6 @@ public final class Comparison {
   }
 
   /** As {@link #result(ComparisonRequest, Progress)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(
       EvidenceView view, ComparisonRequest request, Progress progress) {
@@ -70,7 +67,6 @@ public final class Comparison {
   }
 
   /** Compares some partitions for another command, and returns their assessments by name. */
-  @Internal
   @SuppressWarnings("exports")
   public static Map<String, Assessment> assessments(
       EvidenceView view,
@@ -89,7 +85,6 @@ public final class Comparison {
   }
 
   /** The same for replicas that are never all on the disk at once. */
-  @Internal
   @SuppressWarnings("exports")
   public static ComparisonInParts<ComparisonReport> inParts(
       ComparisonRequest request, Progress progress) {
@@ -97,7 +92,6 @@ public final class Comparison {
   }
 
   /** As {@link #inParts(ComparisonRequest, Progress)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static ComparisonInParts<ComparisonReport> inParts(
       EvidenceView view, ComparisonRequest request, Progress progress) {
@@ -105,14 +99,12 @@ public final class Comparison {
   }
 
   /** The result of a report that was changed, for example by redaction. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> resultOf(ComparisonReport report) {
     return resultOf(EvidenceView.shared(), report);
   }
 
   /** As {@link #resultOf(ComparisonReport)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> resultOf(EvidenceView view, ComparisonReport report) {
     return resultOf(
@@ -186,7 +178,6 @@ public final class Comparison {
   /**
    * Runs the first stage of a comparison whose verdict does not wait for each lost key's finding.
    */
-  @Internal
   @SuppressWarnings("exports")
   public static StagedComparison<Progress> inStages(
       EvidenceView view, ComparisonRequest request, Progress progress) {

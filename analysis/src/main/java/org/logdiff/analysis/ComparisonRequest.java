@@ -8,7 +8,6 @@ import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.format.Internal;
 
 /**
  * What to compare.
@@ -285,13 +284,11 @@ public record ComparisonRequest(
   }
 
   /** The same, with brokers named as the command line names them. */
-  @Internal
   public ComparisonRequest withBrokerNames(BrokerNames names) {
     return changed(copy -> copy.brokerNames = names);
   }
 
   /** The same, with other options for large losses. */
-  @Internal
   public ComparisonRequest withLosses(LossOptions options) {
     return changed(copy -> copy.losses = options);
   }

@@ -3,7 +3,6 @@ package org.logdiff.analysis;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.format.Internal;
 
 /** Told how far the work has come. Called from several threads. */
 public interface Progress {
@@ -28,13 +27,11 @@ public interface Progress {
    * As {@link #planned}, for partitions that may take further passes until they are {@link
    * #compared}. Each step begins with its partition and a colon.
    */
-  @Internal
   default void plannedInPasses(String stepEnding, LongSupplier bytesTotal) {
     planned(stepEnding, bytesTotal);
   }
 
   /** Told when the last pass over a partition has ended. */
-  @Internal
   default void compared(String partition) {}
 
   /**
@@ -42,15 +39,12 @@ public interface Progress {
    *
    * @param unit in the plural, as in {@code keys}
    */
-  @Internal
   default void counted(String step, long done, long total, String unit) {}
 
   /** Told of a partition with findings as soon as it is compared. Its report has no plan yet. */
-  @Internal
   default void found(PartitionReport partition) {}
 
   /** Returns what to run after each key or partition of such a step, in any thread. */
-  @Internal
   default Runnable counter(String step, long total, String unit) {
     AtomicLong done = new AtomicLong();
     return () -> counted(step, done.incrementAndGet(), total, unit);

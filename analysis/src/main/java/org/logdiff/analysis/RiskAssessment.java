@@ -31,7 +31,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -66,7 +65,6 @@ public final class RiskAssessment {
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> result(RiskRequest request, Progress progress) {
     try (EvidenceView view = EvidenceView.shared().newRun()) {
@@ -75,7 +73,6 @@ public final class RiskAssessment {
   }
 
   /** As {@link #result(RiskRequest, Progress)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> result(
       EvidenceView view, RiskRequest request, Progress progress) {
@@ -88,14 +85,12 @@ public final class RiskAssessment {
   }
 
   /** The result of a report that was changed, for example by redaction. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> resultOf(RiskReport report) {
     return resultOf(EvidenceView.shared(), report);
   }
 
   /** As {@link #resultOf(RiskReport)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> resultOf(EvidenceView view, RiskReport report) {
     return Results.of(
@@ -131,7 +126,6 @@ public final class RiskAssessment {
    * @param clock gives the time to speak about, in place of the request's: for each partition, and
    *     at last for the report
    */
-  @Internal
   @SuppressWarnings("exports")
   public static ComparisonInParts<RiskReport> inParts(
       RiskRequest request, LongSupplier clock, Progress progress) {
@@ -139,7 +133,6 @@ public final class RiskAssessment {
   }
 
   /** As {@link #inParts(RiskRequest, LongSupplier, Progress)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static ComparisonInParts<RiskReport> inParts(
       EvidenceView view, RiskRequest request, LongSupplier clock, Progress progress) {

@@ -52,7 +52,6 @@ import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
 import org.logdiff.analysis.transaction.listing.SiblingStatement;
 import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -111,7 +110,6 @@ public final class TransactionListing {
   }
 
   /** The same, with brokers named as the command line names them. */
-  @Internal
   @SuppressWarnings("exports")
   public static TransactionsReport run(
       TransactionsRequest request, OtherBrokers others, BrokerNames names, Progress progress) {
@@ -124,7 +122,6 @@ public final class TransactionListing {
    * As {@link #run(TransactionsRequest, OtherBrokers, BrokerNames, Progress)}, in the view of a
    * run.
    */
-  @Internal
   @SuppressWarnings("exports")
   public static TransactionsReport run(
       EvidenceView view,
@@ -136,7 +133,6 @@ public final class TransactionListing {
   }
 
   /** Surveys the transactions in some directories, and adds the markers that replicas lack. */
-  @Internal
   @SuppressWarnings("exports")
   public static SurveyReport survey(EvidenceView view, SurveyRequest request, Progress progress) {
     TransactionSurvey survey = new TransactionSurvey(LogDirectory.keepingListings(view), request);

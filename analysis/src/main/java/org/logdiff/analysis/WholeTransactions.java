@@ -31,7 +31,6 @@ import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
@@ -58,7 +57,6 @@ public final class WholeTransactions {
   }
 
   /** The same, with brokers named as the command line names them. */
-  @Internal
   @SuppressWarnings("exports")
   public static WholeTransactionsReport run(
       List<List<Path>> directories,
@@ -72,7 +70,6 @@ public final class WholeTransactions {
   }
 
   /** As {@link #run(List, Optional, TransactionFilter, int, BrokerNames)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static WholeTransactionsReport run(
       EvidenceView view,

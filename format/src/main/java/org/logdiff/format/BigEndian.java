@@ -5,7 +5,6 @@ package org.logdiff.format;
  * JVM's first compiler, which is all that a short run sees, takes twenty times as long for a {@link
  * java.lang.invoke.VarHandle}.
  */
-@Internal
 public final class BigEndian {
   private static final int LOW_BYTE = 0xff;
   private static final int LOW_SHORT = 0xffff;

@@ -6,7 +6,6 @@ import java.util.Optional;
  * The named limits against which lengths and counts are checked before anything is allocated. Each
  * is far above what Kafka's defaults allow and low enough for a small heap.
  */
-@Internal
 public final class FormatLimits {
   /**
    * The largest batch that is taken into memory. Brokers take 1 MiB by default (message.max.bytes)

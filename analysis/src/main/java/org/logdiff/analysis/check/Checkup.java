@@ -53,7 +53,6 @@ import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -86,7 +85,6 @@ public final class Checkup {
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(CheckRequest request, Progress progress) {
     try (EvidenceView view = EvidenceView.shared().newRun()) {
@@ -95,7 +93,6 @@ public final class Checkup {
   }
 
   /** The same, with brokers named as the command line names them. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(
       CheckRequest request, BrokerNames names, Progress progress) {
@@ -105,7 +102,6 @@ public final class Checkup {
   }
 
   /** As {@link #result(CheckRequest, BrokerNames, Progress)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(
       EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
@@ -113,7 +109,6 @@ public final class Checkup {
   }
 
   /** Checks the logs that a broker will serve, and returns the results by partition directory. */
-  @Internal
   @SuppressWarnings("exports")
   public static Map<Path, Examination.CheckedLog> ofLogsToServe(
       List<Path> logDirs,
@@ -129,7 +124,6 @@ public final class Checkup {
    * As {@link #ofLogsToServe(List, List, ClusterMetadataLog, GivenConfig, BrokerNames, Progress)},
    * in the view of a run.
    */
-  @Internal
   @SuppressWarnings("exports")
   public static Map<Path, Examination.CheckedLog> ofLogsToServe(
       EvidenceView view,
@@ -143,14 +137,12 @@ public final class Checkup {
   }
 
   /** The result of a report that was changed, for example by redaction. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> resultOf(CheckReport report) {
     return resultOf(EvidenceView.shared(), report);
   }
 
   /** As {@link #resultOf(CheckReport)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> resultOf(EvidenceView view, CheckReport report) {
     return Results.of(

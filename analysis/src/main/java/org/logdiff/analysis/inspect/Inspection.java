@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -40,7 +39,6 @@ public final class Inspection {
   }
 
   /** As {@link #run(InspectionRequest, InspectionListener)}, in the view of a run. */
-  @Internal
   public static void run(
       EvidenceView view, InspectionRequest request, InspectionListener listener) {
     Inspection inspection = new Inspection(view, request, listener);
@@ -56,13 +54,11 @@ public final class Inspection {
    *
    * @throws IOException if a directory on the way cannot be listed
    */
-  @Internal
   public static List<Path> expand(String given) throws IOException {
     return expand(EvidenceView.shared(), given);
   }
 
   /** As {@link #expand(String)}, in the view of a run. */
-  @Internal
   public static List<Path> expand(EvidenceView view, String given) throws IOException {
     return PathPattern.expand(view, given);
   }

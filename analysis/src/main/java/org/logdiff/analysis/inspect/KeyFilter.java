@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.key.DecodedKey;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.message.MessageText;
 import org.logdiff.format.message.RecordReading;
@@ -78,13 +77,11 @@ public final class KeyFilter {
   }
 
   /** The same, but it also finds the keys of the records that pass another test. */
-  @Internal
   public KeyFilter or(RecordFilter other) {
     return new KeyFilter(test, pattern, other);
   }
 
   /** Tests the key of the record that a cursor stands on. */
-  @Internal
   public boolean matches(String topic, RecordCursor record) {
     return matches(record.array(), record.keyAt(), record.keyLength())
         || (alternative != null && alternative.matches(topic, record));

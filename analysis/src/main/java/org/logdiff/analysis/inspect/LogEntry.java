@@ -2,7 +2,6 @@ package org.logdiff.analysis.inspect;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /**
@@ -11,7 +10,6 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * @param item an {@link Item.LogRecord}, an {@link Item.Batch} or an {@link Item.BatchTrouble}
  * @param batch that it is in; empty if that was not told
  */
-@Internal
 public record LogEntry(Item item, Optional<Item.Batch> batch) {
   /** The {@code .log} file that it is in. */
   public Path file() {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.evidence.replica.LogEnd;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -19,7 +18,6 @@ import org.logdiff.format.layout.SegmentFiles;
  * @param startOffset the first offset
  * @param endOffset the offset after the last batch
  */
-@Internal
 public record LogExtent(long startOffset, long endOffset) {
   /**
    * Looks at the names of segments and, led by the index, at the end of the last one.
@@ -35,7 +33,6 @@ public record LogExtent(long startOffset, long endOffset) {
   }
 
   /** As {@link #of(Path, OptionalLong)}, in the view of a run. */
-  @Internal
   public static Optional<LogExtent> of(
       EvidenceView view, Path directory, OptionalLong storedLogStart) throws IOException {
     List<SegmentFiles> segments =

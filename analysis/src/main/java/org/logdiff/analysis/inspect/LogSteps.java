@@ -13,14 +13,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.inspect.search.RecordFilter;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not
  * read.
  */
-@Internal
 public final class LogSteps {
   private final EvidenceView view;
   private final Path place;
@@ -38,7 +36,6 @@ public final class LogSteps {
   }
 
   /** As {@link #LogSteps(Path, BooleanSupplier)}, in the view of a run. */
-  @Internal
   public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore) {
     this(view, place, wantsMore, (offset, bytes) -> {});
   }
@@ -49,7 +46,6 @@ public final class LogSteps {
   }
 
   /** As {@link #LogSteps(Path, BooleanSupplier, Reading)}, in the view of a run. */
-  @Internal
   public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore, Reading reading) {
     this.view = view;
     this.place = place;

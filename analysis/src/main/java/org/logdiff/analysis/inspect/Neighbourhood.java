@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.logdiff.analysis.evidence.replica.Unreadable;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
@@ -23,7 +22,6 @@ import org.logdiff.format.disk.EvidenceView;
  * @param damage what cannot be read within the rows
  * @param failures what was asked for and could not be read
  */
-@Internal
 public record Neighbourhood(
     long offset,
     List<String> replicas,
@@ -92,7 +90,6 @@ public record Neighbourhood(
   }
 
   /** As {@link #of(long, List, int, int, BooleanSupplier)}, in the view of a run. */
-  @Internal
   public static Neighbourhood of(
       EvidenceView view,
       long offset,

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.format.Internal;
 
 /**
  * A partition for somebody who reads three lines.
@@ -16,7 +15,6 @@ import org.logdiff.format.Internal;
  * @param since when the first of it happened; null if nothing tells
  * @param now what to do at once, in words
  */
-@Internal
 public record Brief(
     List<String> wrong, List<String> right, String who, TimelineEntry since, String now) {
   public Brief {

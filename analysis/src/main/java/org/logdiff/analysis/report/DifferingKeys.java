@@ -5,7 +5,6 @@ import org.logdiff.analysis.diagnosis.assess.Disputes;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.Internal;
 
 /**
  * The keys of a partition on which consumers of the replicas disagree: a consumer that reads from
@@ -21,7 +20,7 @@ import org.logdiff.format.Internal;
  * @param disputes for logdiff's own planning; its type is not exported
  */
 public record DifferingKeys(
-    List<Key> listed, long notListed, boolean hasUnreadableRecords, @Internal Disputes disputes) {
+    List<Key> listed, long notListed, boolean hasUnreadableRecords, Disputes disputes) {
   public static final DifferingKeys NONE = new DifferingKeys(List.of(), 0, false);
 
   public DifferingKeys {

@@ -3,13 +3,11 @@ package org.logdiff.analysis.report;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
-import org.logdiff.format.Internal;
 
 /**
  * A finding in the making. What is not said stays empty, as {@link Finding} describes it; it is an
  * observation unless another confidence is given.
  */
-@Internal
 public final class FindingBuilder {
   private final FindingKind kind;
   private final String fingerprint;

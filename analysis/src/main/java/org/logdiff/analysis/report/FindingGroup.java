@@ -17,7 +17,6 @@ import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
-import org.logdiff.format.Internal;
 
 /**
  * What one cause has done in a partition: findings of one kind on one replica, from one absence,
@@ -25,7 +24,6 @@ import org.logdiff.format.Internal;
  *
  * @param findings in the report's order; not empty
  */
-@Internal
 public record FindingGroup(List<Finding> findings) {
   /** So few are told one by one. */
   public static final int FEW = 3;

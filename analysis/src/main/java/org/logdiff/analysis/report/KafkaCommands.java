@@ -6,10 +6,8 @@ import java.util.Map;
 import org.logdiff.analysis.advice.plan.words.KafkaTools;
 import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.evidence.config.CompactionPause;
-import org.logdiff.format.Internal;
 
 /** Commands of Kafka's own tools, to be pasted; {@code HOST:PORT} is to be filled in. */
-@Internal
 public final class KafkaCommands {
   /**
    * A compaction lag of 3,000 years, in milliseconds. The greatest that Kafka takes does no more,

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.report;
 
 import java.util.Objects;
-import org.logdiff.format.Internal;
 
 /**
  * Something that was not examined, or a question that stayed open.
@@ -21,7 +20,6 @@ public record NotExamined(
     boolean isRemark,
     Cause cause) {
   /** The causes that make a difference to a later decision. */
-  @Internal
   public enum Cause {
     /**
      * No segment of the replica holds these offsets, and nothing explains that. A command that has
@@ -86,12 +84,10 @@ public record NotExamined(
   }
 
   /** The same note with another cause. */
-  @Internal
   public NotExamined withCause(Cause other) {
     return new NotExamined(replica, what, why, leavesVerdictOpen, isRemark, other);
   }
 
-  @Internal
   public boolean has(Cause wanted) {
     return cause == wanted;
   }

@@ -14,7 +14,6 @@ import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
-import org.logdiff.format.Internal;
 
 /**
  * A run for somebody who reads one screen.
@@ -22,7 +21,6 @@ import org.logdiff.format.Internal;
  * @param gravestFirst the partitions with a finding or an open verdict
  * @param brokers those with findings, the one with most errors first
  */
-@Internal
 public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers) {
   /** The first that any error has is told. */
   private static final List<Map.Entry<FindingKind, String>> CONSEQUENCES =
@@ -127,7 +125,6 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   }
 
   /** The same sentence, from the assessment of the gravest partition. */
-  @Internal
   @SuppressWarnings("exports")
   public Optional<String> consequence(Assessment ofGravest) {
     return gravestFirst.stream()

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.logdiff.format.Internal;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -15,7 +14,6 @@ import org.logdiff.format.privacy.Shown;
  *
  * @param moments by time
  */
-@Internal
 public record PartitionTimeline(List<Moment> moments) {
   public PartitionTimeline {
     moments = List.copyOf(moments);

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.format.Internal;
 
 /**
  * What the answer for a partition takes from the operator, and what it would still need.
@@ -44,7 +43,7 @@ public record Premises(
       List<String> options,
       boolean isDeclined,
       Answer likeliest,
-      @Internal Inquiry inquiry) {
+      Inquiry inquiry) {
     public Question {
       howToFindOut = List.copyOf(howToFindOut);
       options = List.copyOf(options);
@@ -82,7 +81,6 @@ public record Premises(
    * @param areLogsComplete whether the given text logs have no gap that matters, so more cannot
    *     help
    */
-  @Internal
   public record Inquiry(
       Long sinceMs,
       boolean isByProducerClock,

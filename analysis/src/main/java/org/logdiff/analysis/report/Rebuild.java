@@ -1,7 +1,6 @@
 package org.logdiff.analysis.report;
 
 import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
-import org.logdiff.format.Internal;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -9,7 +8,6 @@ import org.logdiff.format.message.InternalTopic;
  * an eligible leader replica (KIP-966): with an empty directory it could lead, and the others would
  * truncate to nothing.
  */
-@Internal
 public final class Rebuild {
   private Rebuild() {}
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.logdiff.format.Internal;
 
 /**
  * A topic in one line, for whoever looks at a whole fleet.
@@ -13,7 +12,6 @@ import org.logdiff.format.Internal;
  * @param findings of all of them, without the known ones
  * @param findingsKnown how many were left out because they are known and dealt with
  */
-@Internal
 public record TopicSummary(
     String topic,
     int partitions,

@@ -3,10 +3,8 @@ package org.logdiff.analysis.report;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
-import org.logdiff.format.Internal;
 
 /** What findings and gaps in the examination make of a partition. */
-@Internal
 public final class VerdictRule {
   private VerdictRule() {}
 

@@ -2,10 +2,8 @@ package org.logdiff.analysis.report;
 
 import java.util.Collection;
 import java.util.List;
-import org.logdiff.format.Internal;
 
 /** Names as they stand in sentences. */
-@Internal
 public final class Words {
   private Words() {}
 

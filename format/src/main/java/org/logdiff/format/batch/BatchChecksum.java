@@ -3,13 +3,11 @@ package org.logdiff.format.batch;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.logdiff.format.BigEndian;
-import org.logdiff.format.Internal;
 
 /**
  * The checksum of a batch of magic 2: CRC-32C over what follows the field {@code crc}. Who verifies
  * many keeps one of these, which is not for use by several threads.
  */
-@Internal
 public final class BatchChecksum {
   private final CRC32C crc = new CRC32C();
 

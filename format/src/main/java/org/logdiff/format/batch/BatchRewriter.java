@@ -2,7 +2,6 @@ package org.logdiff.format.batch;
 
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
-import org.logdiff.format.Internal;
 
 /**
  * Writes a batch of magic 2 anew from some of its records, as a broker's cleaner does: base and
@@ -20,7 +19,6 @@ import org.logdiff.format.Internal;
  * DefaultRecordBatch.writeEmptyHeader}, {@code DefaultRecord.writeTo}, Kafka 4.4.0; the same in
  * 3.9.1 and 4.2.1, but for magic 0 and 1.
  */
-@Internal
 public final class BatchRewriter {
   private static final long NO_TIMESTAMP = -1;
   private static final int LARGEST_VARINT_BYTES = 10;

@@ -1,13 +1,11 @@
 package org.logdiff.format.batch;
 
 import org.logdiff.format.BigEndian;
-import org.logdiff.format.Internal;
 
 /**
  * What the header of a batch of magic 2 says, read where it lies in an array: for those who look at
  * millions of them. {@link RecordBatchHeader} tells what the fields mean.
  */
-@Internal
 public final class HeaderFields {
   private HeaderFields() {}
 

@@ -2,7 +2,6 @@ package org.logdiff.format.batch;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
-import org.logdiff.format.Internal;
 
 /**
  * Writes a compressed message of magic 0 or 1 anew from some of its records, as the cleaners of
@@ -17,7 +16,6 @@ import org.logdiff.format.Internal;
  * MemoryRecordsBuilder.appendLegacyRecord}, {@code writeLegacyCompressedWrapperHeader}, {@code
  * LegacyRecord.write}, Kafka 3.9.1.
  */
-@Internal
 public final class MessageSetRewriter {
   private static final int NULL_LENGTH = -1;
 

@@ -8,7 +8,6 @@ import org.logdiff.format.BigEndian;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -806,7 +805,6 @@ public final class SegmentCursor {
   }
 
   /** Whether the damage is an offset that lies too far above the segment's base offset. */
-  @Internal
   public boolean hasOffsetOverflow() {
     return damage != null && damage.equals(overflow);
   }

@@ -3,7 +3,6 @@ package org.logdiff.format.batch;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
-import org.logdiff.format.Internal;
 
 /**
  * A batch with other keys, values and headers in its records. Everything else stays, but for
@@ -12,7 +11,6 @@ import org.logdiff.format.Internal;
  *
  * <p>The bytes stay valid until the next batch is written. Not for use by several threads.
  */
-@Internal
 public final class SubstitutedBatch {
   /** More than a record takes beside its key, value and headers. */
   private static final int OVERHEAD_BYTES = 64;

@@ -8,7 +8,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
@@ -54,7 +53,6 @@ public record CleanShutdownMarker(OptionalInt version, OptionalLong brokerEpoch)
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<CleanShutdownMarker> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, CleanShutdownMarker::decode);
   }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
@@ -47,7 +46,6 @@ public record LeaderEpochCheckpoint(List<EpochEntry> entries) {
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<LeaderEpochCheckpoint> read(EvidenceView view, Path path)
       throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, LeaderEpochCheckpoint::decode);

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
@@ -80,7 +79,6 @@ public record MetaProperties(
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<MetaProperties> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, MetaProperties::decode);
   }

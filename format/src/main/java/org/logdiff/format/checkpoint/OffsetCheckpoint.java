@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
@@ -74,7 +73,6 @@ public record OffsetCheckpoint(SortedMap<TopicPartition, Long> offsets) {
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<OffsetCheckpoint> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, OffsetCheckpoint::decode);
   }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
@@ -54,7 +53,6 @@ public record PartitionMetadata(int version, KafkaUuid topicId) {
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<PartitionMetadata> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, PartitionMetadata::decode);
   }

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.logdiff.format.Internal;
 import org.logdiff.format.failure.FailedReads;
 import org.logdiff.format.mac.MacFiles;
 import org.logdiff.format.privacy.Shown;
@@ -49,7 +48,6 @@ public final class EvidenceView implements AutoCloseable {
     this(source -> Optional.empty());
   }
 
-  @Internal
   public EvidenceView(StandIns.Unpacking unpacking) {
     this(unpacking, Set.of());
   }
@@ -77,7 +75,6 @@ public final class EvidenceView implements AutoCloseable {
    * The view of the released methods that take only a path. The program never uses this view
    * ({@code NoSharedViewTest}).
    */
-  @Internal
   public static EvidenceView shared() {
     return Objects.requireNonNullElse(SHARED_WITHOUT.get(), SHARED);
   }
@@ -96,7 +93,6 @@ public final class EvidenceView implements AutoCloseable {
    * A view with the same unpacker, mounts and pace, which has seen no evidence yet. Close the new
    * view when its run ends.
    */
-  @Internal
   public EvidenceView newRun() {
     EvidenceView view = new EvidenceView(standIns.unpacking(), leftOut);
     view.mounts.putAll(mounts);
@@ -105,14 +101,12 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** This view as if some files and directories had been moved away: listings leave them out. */
-  @Internal
   public EvidenceView without(Collection<Path> paths) {
     return new EvidenceView(
         this, paths.stream().map(StandInTable::absolute).collect(Collectors.toSet()), null);
   }
 
   /** The listings that a view keeps. The package {@code layout} decides which those are. */
-  @Internal
   public interface Listings {
     /**
      * A file of up to one page is kept with its listing, since opening it costs more than reading
@@ -125,30 +119,25 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** This view with a place for listings, which no other view shares. */
-  @Internal
   public EvidenceView keeping(Listings kept) {
     return new EvidenceView(this, leftOut, kept);
   }
 
   /** Null unless this view keeps listings. */
-  @Internal
   public Listings listings() {
     return listings;
   }
 
   /** Whether nothing is left out, and there are neither stand-ins nor mounts so far. */
-  @Internal
   public boolean showsOnlyDisk() {
     return standIns.isEmpty() && mounts.isEmpty() && leftOut.isEmpty();
   }
 
   /** The modification time of a path on the local disk; 0 if it cannot be read. */
-  @Internal
   public long lastModifiedMs(Path path) {
     return ReadOnlyFile.lastModifiedMsOnDisk(real(path));
   }
 
-  @Internal
   @SuppressWarnings("exports")
   public FailedReads failedReads() {
     return failedReads;
@@ -266,14 +255,12 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** The metadata files of macOS that {@link #list} has skipped so far. */
-  @Internal
   @SuppressWarnings("exports")
   public MacFiles macFiles() {
     return attachment(MacFiles.class, MacFiles::new);
   }
 
   /** As {@link ReadOnlyFile#listAsItLies}. */
-  @Internal
   public List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
     Path real = real(directory);
     Mounts.Store store = storeOf(real);
@@ -315,7 +302,6 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** As {@link ReadOnlyFile#ownerAndMode}. */
-  @Internal
   public Map<String, Object> ownerAndMode(Path path) throws IOException {
     return isMounted(path) || !real(path).equals(path)
         ? Map.of()
@@ -326,7 +312,6 @@ public final class EvidenceView implements AutoCloseable {
    * Whether a file is a symbolic link or has several hard links. False if the file system does not
    * say.
    */
-  @Internal
   public boolean hasSeveralNames(Path file) throws IOException {
     return !isMounted(file) && ReadOnlyFile.hasSeveralNamesOnDisk(real(file));
   }
@@ -342,13 +327,11 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** The file or directory that is read for a path. */
-  @Internal
   public Path real(Path path) {
     return standIns.real(path);
   }
 
   /** Shows a file or directory under another name, in the same directory or its own place. */
-  @Internal
   public StandIns.StandIn show(Path source, Path shown) {
     return standIns.show(source, shown);
   }
@@ -359,25 +342,21 @@ public final class EvidenceView implements AutoCloseable {
    * @return empty if the file is neither an archive nor compressed
    * @throws IOException if the file cannot be unpacked
    */
-  @Internal
   public Optional<StandIns.StandIn> unpack(Path source, Path shown) throws IOException {
     return standIns.unpack(this, source, shown);
   }
 
   /** The stand-in that is shown at a path; empty if the path is read as it is. */
-  @Internal
   public Optional<StandIns.StandIn> standInAt(Path shown) {
     return standIns.at(shown);
   }
 
   /** The stand-in that is shown in place of a given file; empty if the file is shown as it is. */
-  @Internal
   public Optional<StandIns.StandIn> standInFor(Path source) {
     return standIns.of(source);
   }
 
   /** Why a compressed file could not be unpacked; empty if it was, or is not compressed. */
-  @Internal
   public Optional<String> unpackingRefusal(Path source) {
     return standIns.refusal(source);
   }
@@ -391,12 +370,10 @@ public final class EvidenceView implements AutoCloseable {
    *
    * @param root absolute
    */
-  @Internal
   public void mount(Path root, Mounts.Store store) {
     mounts.put(root, store);
   }
 
-  @Internal
   public boolean isMounted(Path path) {
     return storeOf(path) != null;
   }
@@ -415,7 +392,6 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** Limits the files that are opened from now on, until the pace is closed or replaced. */
-  @Internal
   public ReadingPace beginPace(long bytesPerSecond) {
     ReadingPace begun = new ReadingPace(bytesPerSecond);
     pace = begun;
@@ -423,14 +399,12 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** The pace of the files that are opened now; null if they are read at full speed. */
-  @Internal
   public ReadingPace pace() {
     ReadingPace latest = pace;
     return latest == null || latest.isClosed() ? null : latest;
   }
 
   /** The one object of a type in which a later module keeps its knowledge of this view's files. */
-  @Internal
   public <T> T attachment(Class<T> type, Supplier<T> first) {
     Object known = attachments.get(type);
     return type.cast(known != null ? known : attachments.computeIfAbsent(type, any -> first.get()));

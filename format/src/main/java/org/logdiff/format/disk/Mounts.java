@@ -4,14 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.logdiff.format.Internal;
 
 /**
  * The types with which an {@link EvidenceView} shows another file system, such as an object store,
  * below a local path. The static methods are released, and work on the {@linkplain
  * EvidenceView#shared shared view}.
  */
-@Internal
 public final class Mounts {
 
   private Mounts() {}

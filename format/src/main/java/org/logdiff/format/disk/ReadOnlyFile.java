@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import org.logdiff.format.Internal;
 import org.logdiff.format.failure.FailedReads;
 import org.logdiff.format.privacy.Shown;
 
@@ -316,7 +315,6 @@ public final class ReadOnlyFile implements Closeable {
    * nothing is there, if the file system has no Unix permissions, or if the path is in an archive
    * or stands for a file of another name.
    */
-  @Internal
   public static Map<String, Object> ownerAndMode(Path path) throws IOException {
     return EvidenceView.shared().ownerAndMode(path);
   }

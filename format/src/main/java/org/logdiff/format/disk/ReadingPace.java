@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.logdiff.format.Internal;
 
 /**
  * Leaves a disk and the page cache to the broker beside us. While one is open, all files that its
@@ -14,7 +13,6 @@ import org.logdiff.format.Internal;
  * file system allows it (O_DIRECT): what the broker has there stays, and nothing is added. Java has
  * no posix_fadvise, which would drop behind us what the broker may need as well.
  */
-@Internal
 public final class ReadingPace implements AutoCloseable {
   /** Tells and passes time; a test has one of its own. */
   interface Clock {

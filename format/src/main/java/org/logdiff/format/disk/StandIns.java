@@ -6,13 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.logdiff.format.Internal;
 
 /**
  * The types with which an {@link EvidenceView} shows evidence under the names that a broker gives.
  * The static methods are released, and work on the {@linkplain EvidenceView#shared shared view}.
  */
-@Internal
 public final class StandIns {
   /**
    * What is read at a path.

@@ -8,10 +8,8 @@ import java.util.function.Function;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 
 /** Decodes a small file that is read as a whole. */
-@Internal
 public final class WholeFile {
   private WholeFile() {}
 

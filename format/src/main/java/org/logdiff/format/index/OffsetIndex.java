@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
-import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
@@ -80,7 +79,6 @@ public final class OffsetIndex {
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<OffsetIndex> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, OffsetIndex::of);
   }

@@ -2,14 +2,12 @@ package org.logdiff.format.index;
 
 import java.io.IOException;
 import java.util.List;
-import org.logdiff.format.Internal;
 
 /**
  * Finds the last entry at or below positions of the log that grow from question to question, and so
  * reads the index once, from front to back. As with {@link OffsetIndexLookup} an answer is a hint
  * where a batch may start. Not for use by several threads.
  */
-@Internal
 public final class OffsetIndexAscent {
   private final OffsetIndexLookup index;
   private List<OffsetIndexEntry> entries = List.of();

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
@@ -41,7 +40,6 @@ public final class OffsetIndexLookup implements Closeable {
   }
 
   /** As {@link #open(Path)}, in the view of a run. */
-  @Internal
   public static OffsetIndexLookup open(EvidenceView view, Path path) throws IOException {
     return new OffsetIndexLookup(view, path);
   }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
-import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -66,7 +65,6 @@ public final class TimeIndex {
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<TimeIndex> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, TimeIndex::of);
   }
@@ -82,7 +80,6 @@ public final class TimeIndex {
   }
 
   /** As {@link #lastEntry(Path)}, in the view of a run. */
-  @Internal
   public static Optional<TimeIndexEntry> lastEntry(EvidenceView view, Path path)
       throws IOException {
     try (ReadOnlyFile file = view.open(path)) {

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
@@ -13,7 +12,6 @@ import org.logdiff.format.disk.EvidenceView;
  *
  * <p>May be used by several threads.
  */
-@Internal
 public final class TimeIndexLookup implements Closeable {
   private final IndexSearch<TimeIndexEntry> search;
 
@@ -31,7 +29,6 @@ public final class TimeIndexLookup implements Closeable {
   }
 
   /** As {@link #open(Path)}, in the view of a run. */
-  @Internal
   public static TimeIndexLookup open(EvidenceView view, Path path) throws IOException {
     return new TimeIndexLookup(view, path);
   }

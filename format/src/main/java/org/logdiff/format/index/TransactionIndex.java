@@ -9,7 +9,6 @@ import org.logdiff.format.Bytes;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
-import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
@@ -70,7 +69,6 @@ public record TransactionIndex(
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<TransactionIndex> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, TransactionIndex::decode);
   }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
-import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 
 /**
@@ -36,7 +35,6 @@ import org.logdiff.format.KafkaUuid;
  * <p>Source: {@code org.apache.kafka.common.protocol.Readable}, {@code ByteBufferAccessor}, Kafka
  * 4.4.0.
  */
-@Internal
 public final class SchemaReader {
   private static final int LONGEST_VARINT_BYTES = 5;
 

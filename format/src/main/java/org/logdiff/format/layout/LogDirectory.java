@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -82,7 +81,6 @@ public final class LogDirectory {
   }
 
   /** As {@link #list(Path)}, in the view of a run. */
-  @Internal
   public static Optional<LogDirectory> list(EvidenceView view, Path path) throws IOException {
     try {
       return Optional.of(listExisting(view, path));
@@ -92,7 +90,6 @@ public final class LogDirectory {
   }
 
   /** The same, but a directory that is not there causes an exception. */
-  @Internal
   public static LogDirectory listExisting(EvidenceView view, Path path) throws IOException {
     KeptListings kept = KeptListings.of(view);
     return kept == null ? new LogDirectory(view, path, view.list(path)) : kept.logDir(view, path);
@@ -102,7 +99,6 @@ public final class LogDirectory {
    * A view for one examination, in which the directories of a stopped broker are listed once,
    * unless they change. It shares the given view's files, and must not be closed.
    */
-  @Internal
   public static EvidenceView keepingListings(EvidenceView view) {
     return view.listings() == null ? view.keeping(new KeptListings()) : view;
   }
@@ -117,7 +113,6 @@ public final class LogDirectory {
   }
 
   /** As {@link #nodeIdOf(Path)}, in the view of a run. */
-  @Internal
   public static OptionalInt nodeIdOf(EvidenceView view, Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().normalize().getParent();
     for (Path each : parent == null ? List.of(directory) : List.of(directory, parent)) {
@@ -130,7 +125,6 @@ public final class LogDirectory {
   }
 
   /** As {@link #nodeIdOf(Path)}, without listing a log dir again. */
-  @Internal
   public OptionalInt nodeId() throws IOException {
     return hasMetaProperties()
         ? metaProperties().value().map(MetaProperties::nodeId).orElse(OptionalInt.empty())
@@ -138,7 +132,6 @@ public final class LogDirectory {
   }
 
   /** The view in which the directory was listed, and in which its files are read. */
-  @Internal
   public EvidenceView view() {
     return view;
   }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -35,7 +34,6 @@ public record LogFile(LogFileName name, DirectoryEntry entry) {
   }
 
   /** As {@link #open()}, in the view of a run. */
-  @Internal
   public Optional<ReadOnlyFile> open(EvidenceView view) throws IOException {
     try {
       return Optional.of(view.open(path()));

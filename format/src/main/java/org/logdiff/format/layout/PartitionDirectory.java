@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.format.Internal;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -83,7 +82,6 @@ public final class PartitionDirectory {
   }
 
   /** As {@link #list(Path)}, in the view of a run. */
-  @Internal
   public static Optional<PartitionDirectory> list(EvidenceView view, Path path) throws IOException {
     try {
       return Optional.of(listExisting(view, path));
@@ -93,7 +91,6 @@ public final class PartitionDirectory {
   }
 
   /** The same, but a directory that is not there causes an exception. */
-  @Internal
   public static PartitionDirectory listExisting(EvidenceView view, Path path) throws IOException {
     KeptListings kept = KeptListings.of(view);
     return kept == null
@@ -102,7 +99,6 @@ public final class PartitionDirectory {
   }
 
   /** Lists a directory even if the view has kept its listing, to see whether a file was written. */
-  @Internal
   public static Optional<PartitionDirectory> listAgain(EvidenceView view, Path path)
       throws IOException {
     forget(view, path);
@@ -110,7 +106,6 @@ public final class PartitionDirectory {
   }
 
   /** Frees the listing and the small files that the view has kept of a directory. */
-  @Internal
   public static void forget(EvidenceView view, Path path) {
     KeptListings kept = KeptListings.of(view);
     if (kept != null) {
@@ -124,7 +119,6 @@ public final class PartitionDirectory {
   }
 
   /** The view in which the directory was listed, and in which its files are read. */
-  @Internal
   public EvidenceView view() {
     return view;
   }
@@ -226,7 +220,6 @@ public final class PartitionDirectory {
   }
 
   /** As {@link #readProducerSnapshot(LogFile)}, in the view of a run. */
-  @Internal
   public static SmallFile<ProducerSnapshot> readProducerSnapshot(EvidenceView view, LogFile file)
       throws IOException {
     return SmallFile.read(view, file.path(), ProducerSnapshot::read);
@@ -242,7 +235,6 @@ public final class PartitionDirectory {
   }
 
   /** As {@link #readTransactionIndex(LogFile)}, in the view of a run. */
-  @Internal
   public static SmallFile<TransactionIndex> readTransactionIndex(EvidenceView view, LogFile file)
       throws IOException {
     return SmallFile.read(view, file.path(), TransactionIndex::read);

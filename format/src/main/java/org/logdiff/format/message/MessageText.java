@@ -3,14 +3,12 @@ package org.logdiff.format.message;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.format.Internal;
 import org.logdiff.format.internal.UnknownTaggedField;
 
 /**
  * A message on one line, as in {@code OffsetCommitValue 4: offset=7, metadata="x"}. Texts in it are
  * as stored: whoever shows it makes it printable.
  */
-@Internal
 public final class MessageText {
   private static final String HIDDEN = "(hidden)";
 

@@ -10,7 +10,6 @@ import java.util.zip.CRC32C;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
-import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
@@ -90,7 +89,6 @@ public record ProducerSnapshot(short version, long crc, List<ProducerEntry> prod
   }
 
   /** As {@link #read(Path)}, in the view of a run. */
-  @Internal
   public static Decoded<ProducerSnapshot> read(EvidenceView view, Path path) throws IOException {
     return WholeFile.decode(view, path, LIMIT_BYTES, ProducerSnapshot::decode);
   }

@@ -11,7 +11,6 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.replica.request.RequestResolver;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
@@ -22,7 +21,6 @@ import org.logdiff.format.disk.EvidenceView;
  *
  * @param failures why some or all are missing
  */
-@Internal
 public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
   public HeldReplicas {
     replicas = List.copyOf(replicas);
@@ -54,7 +52,6 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
   }
 
   /** As {@link #of(List)}, in the view of a run. */
-  @Internal
   public static HeldReplicas of(EvidenceView view, List<List<Path>> directories) {
     return of(view, directories, BrokerNames.STORED);
   }
@@ -66,7 +63,6 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
   }
 
   /** As {@link #of(List, BrokerNames)}, in the view of a run. */
-  @Internal
   @SuppressWarnings("exports")
   public static HeldReplicas of(
       EvidenceView view, List<List<Path>> directories, BrokerNames names) {

@@ -13,7 +13,6 @@ import org.logdiff.analysis.evidence.replica.ReplicaSummaries;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 
 /**
  * The check that {@code collect} has run on the broker, as a slim copy carries it. Its paths and
@@ -22,7 +21,6 @@ import org.logdiff.format.Internal;
  * @param logDirs the findings by log dir
  * @param partitions by partition directory
  */
-@Internal
 public record QuotedCheck(
     Map<String, List<Finding>> logDirs,
     Map<String, CheckedPartition> partitions,

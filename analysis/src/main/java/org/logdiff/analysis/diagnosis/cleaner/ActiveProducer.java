@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.cleaner;
 
-import org.logdiff.format.Internal;
 
 /**
  * What a broker's producer state says to the cleaner of one producer. Source: {@code
@@ -9,5 +8,4 @@ import org.logdiff.format.Internal;
  * @param lastDataOffset last offset of its last data batch; -1 if its state holds none
  * @param epoch its current one
  */
-@Internal
 public record ActiveProducer(long lastDataOffset, short epoch) {}

@@ -2,7 +2,6 @@ package org.logdiff.analysis.diagnosis.cleaner;
 
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
-import org.logdiff.format.Internal;
 
 /**
  * The settings that decide what a pass does. In Kafka's words, with its units.
@@ -21,7 +20,6 @@ import org.logdiff.format.Internal;
  * @param dedupeBufferLoadFactor {@code log.cleaner.io.buffer.load.factor} (broker)
  * @param maxDecompressedMessageBytes {@code max.decompressed.message.bytes}
  */
-@Internal
 public record CleanerConfig(
     boolean compacted,
     long deleteRetentionMs,

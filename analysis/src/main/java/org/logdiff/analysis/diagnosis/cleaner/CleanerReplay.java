@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.diagnosis.cleaner.fate.Forecasts;
-import org.logdiff.format.Internal;
 
 /**
  * Replays one pass of the log cleaner. The evidence is only read; what the pass would write goes to
@@ -17,7 +16,6 @@ import org.logdiff.format.Internal;
  * ({@link CleanedTransactions}), the active producers ({@link LogState}), and one batch, up to the
  * limits of {@code FormatLimits}, before and after.
  */
-@Internal
 public final class CleanerReplay {
   private final CleanerConfig config;
   private final CleanerProfile profile;

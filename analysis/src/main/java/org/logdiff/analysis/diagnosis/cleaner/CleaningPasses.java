@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import org.logdiff.format.Internal;
 
 /** Passes one after the other, and the decisions of the first. */
-@Internal
 public final class CleaningPasses {
   private final ListingListener listener;
   private final OptionalLong explained;

@@ -1,10 +1,8 @@
 package org.logdiff.analysis.diagnosis.cleaner;
 
 import java.util.OptionalLong;
-import org.logdiff.format.Internal;
 
 /** Where a batch's delete horizon lies at the time of a pass. */
-@Internal
 public enum Horizon {
   /** The batch has none yet. */
   UNSET,

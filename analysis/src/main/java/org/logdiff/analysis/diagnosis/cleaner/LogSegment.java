@@ -3,7 +3,6 @@ package org.logdiff.analysis.diagnosis.cleaner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -22,7 +21,6 @@ import org.logdiff.format.index.OffsetIndexLookup;
  * @param lastModifiedMs of the {@code .log}
  * @param abortedTransactions its {@code .txnindex}
  */
-@Internal
 public record LogSegment(
     long baseOffset,
     ReadOnlyFile log,

@@ -3,7 +3,6 @@ package org.logdiff.analysis.diagnosis.cleaner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.logdiff.format.Internal;
 import org.logdiff.format.index.AbortedTxn;
 
 /**
@@ -15,7 +14,6 @@ import org.logdiff.format.index.AbortedTxn;
  * @param producers what the broker knows of each
  * @param isPassSupposed whether the last segment counts as rolled, and a pass as due
  */
-@Internal
 public record LogState(
     List<LogSegment> segments,
     long logStartOffset,

@@ -16,7 +16,6 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.SegmentsAtStart;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
@@ -37,7 +36,6 @@ import org.logdiff.format.privacy.Shown;
  * Reads what a pass asks of a replica. The high watermark is taken to be the log end, as if the
  * broker led alone or had caught up: the one that is stored lags by seconds.
  */
-@Internal
 public final class LogStateReader {
   private LogStateReader() {}
 
@@ -161,7 +159,6 @@ public final class LogStateReader {
   }
 
   /** As {@link #after(LogState, PassResult, Path, List)}, in the view of a run. */
-  @Internal
   public static LogState after(
       EvidenceView view, LogState before, PassResult pass, Path directory, List<Closeable> reopened)
       throws IOException {

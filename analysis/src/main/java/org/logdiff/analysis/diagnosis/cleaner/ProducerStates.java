@@ -10,7 +10,6 @@ import org.logdiff.analysis.diagnosis.transaction.ProducerReplay;
 import org.logdiff.analysis.diagnosis.transaction.ProducerState;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
@@ -25,7 +24,6 @@ import org.logdiff.format.batch.SpanKind;
  *
  * <p>Source: {@code UnifiedLog.rebuildProducerState}, Kafka 4.4.0.
  */
-@Internal
 public final class ProducerStates {
   private final ProducerReplay producers = new ProducerReplay();
 

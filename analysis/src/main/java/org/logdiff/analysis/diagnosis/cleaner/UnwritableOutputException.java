@@ -2,11 +2,9 @@ package org.logdiff.analysis.diagnosis.cleaner;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.logdiff.format.Internal;
 import org.logdiff.format.privacy.Shown;
 
 /** What a pass leaves cannot be written. Nothing is wrong with the evidence. */
-@Internal
 public final class UnwritableOutputException extends IOException {
   private static final long serialVersionUID = 1;
 

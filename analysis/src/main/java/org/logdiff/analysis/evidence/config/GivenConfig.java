@@ -28,7 +28,6 @@ import org.logdiff.analysis.evidence.replica.identity.ReplicaIdentities;
 import org.logdiff.analysis.evidence.replica.intake.ForeignDescription;
 import org.logdiff.analysis.evidence.replica.request.NearestNames;
 import org.logdiff.analysis.evidence.witness.TopicConfigSynonyms;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -175,13 +174,11 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The topics of {@code TOPIC:K=V} whose settings were not needed so far, as after a typo. */
-  @Internal
   public List<String> unusedTopics() {
     return List.copyOf(unusedTopics);
   }
 
   /** With the leaders and ISRs that a running cluster has just described. */
-  @Internal
   public GivenConfig withRoles(Map<TopicPartition, DescribedPartition> roles) {
     GivenConfig all = copy();
     roles.forEach((name, now) -> all.partitions.put(name.toString(), now));
@@ -252,7 +249,6 @@ public final class GivenConfig implements Serializable {
   /**
    * The same without the descriptions of other clusters and topics, which {@link #foreign} names.
    */
-  @Internal
   @SuppressWarnings("exports")
   public GivenConfig checkedAgainst(ReplicaIdentities replicas) {
     List<GivenText> fitting = new ArrayList<>();
@@ -290,7 +286,6 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The same for {@code --ignore-ids}: {@link #checkedAgainst} leaves nothing out. */
-  @Internal
   public GivenConfig ignoringIds() {
     GivenConfig all = copy();
     all.observed = observed;
@@ -298,13 +293,11 @@ public final class GivenConfig implements Serializable {
     return all;
   }
 
-  @Internal
   public List<ForeignDescription> foreign() {
     return List.copyOf(foreign);
   }
 
   /** The same with the brokers' text logs. */
-  @Internal
   public GivenConfig withBrokerLogs(BrokerLogs logs) {
     GivenConfig all = copy();
     all.observed = observed;
@@ -312,7 +305,6 @@ public final class GivenConfig implements Serializable {
     return all;
   }
 
-  @Internal
   public Optional<BrokerLogs> brokerLogs() {
     return Optional.ofNullable(brokerLogs);
   }
@@ -503,7 +495,6 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The properties files that say something about a node's identity or directories. */
-  @Internal
   public List<NodeFile> nodeFiles() {
     return settings.values().stream()
         .filter(values -> values.keySet().stream().anyMatch(NodeFile.NAMES::contains))
@@ -512,7 +503,6 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The one of those with that node's id, or else the one without an id. */
-  @Internal
   public Optional<NodeFile> nodeFile(Optional<Integer> nodeId) {
     return nodeFiles().stream()
         .filter(file -> file.nodeId().isEmpty() || file.nodeId().equals(nodeId))
@@ -520,7 +510,6 @@ public final class GivenConfig implements Serializable {
   }
 
   /** The brokers' known values of {@code replica.selector.class}, with "" for none. */
-  @Internal
   public List<String> replicaSelectors() {
     return settings.values().stream()
         .flatMap(values -> new NodeFile(values).known(NodeFile.REPLICA_SELECTOR).stream())
@@ -528,7 +517,6 @@ public final class GivenConfig implements Serializable {
   }
 
   /** A broker's rack, which is "" for none; empty if unknown. No other broker's file counts. */
-  @Internal
   public Optional<String> rack(int nodeId) {
     return Stream.of(Level.DYNAMIC_BROKER, Level.BROKER_FILE)
         .map(

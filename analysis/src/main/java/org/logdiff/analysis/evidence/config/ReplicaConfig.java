@@ -7,10 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.logdiff.format.Internal;
 
 /** What one broker goes by for one topic at one time; every key has a value. */
-@Internal
 public final class ReplicaConfig {
   private static final Set<ConfigKey> LISTED_IF_SET =
       Set.of(

@@ -13,7 +13,6 @@ import org.logdiff.analysis.evidence.witness.ConfigSetting;
 import org.logdiff.analysis.evidence.witness.RecordPoint;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.analysis.report.KafkaCommands;
-import org.logdiff.format.Internal;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -33,7 +32,6 @@ import org.logdiff.format.privacy.Shown;
  * the metadata counts from ever on, since nothing says when it was made. What the metadata sets to
  * something impossible is passed over and told in {@link #notes()}.
  */
-@Internal
 public final class TopicConfiguration {
   private static final long AT_THE_END = Long.MAX_VALUE;
   private static final long FROM_EVER = Long.MIN_VALUE;

@@ -2,7 +2,6 @@ package org.logdiff.analysis.evidence.witness;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.format.Internal;
 
 /**
  * A time during which a replica was out of the ISR. A broker that is killed leaves it only when the
@@ -13,7 +12,6 @@ import org.logdiff.format.Internal;
  * @param left the change with which it was out
  * @param rejoined the change with which it was back; empty if it still is out
  */
-@Internal
 public record Absence(int nodeId, PartitionEvent left, Optional<PartitionEvent> rejoined) {
   /** Milliseconds by the controller's clock. */
   public long leftMs() {

@@ -1,9 +1,7 @@
 package org.logdiff.analysis.evidence.witness;
 
-import org.logdiff.format.Internal;
 
 /** What the controller noted of a broker. */
-@Internal
 public record BrokerEvent(int nodeId, Kind kind, RecordPoint at) {
 
   /** What happened. */

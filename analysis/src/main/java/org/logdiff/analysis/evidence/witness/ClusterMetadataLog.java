@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.evidence.replica.PartitionCopy;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -31,7 +30,6 @@ import org.logdiff.format.privacy.Shown;
  *
  * <p>All times are by the controller's clock.
  */
-@Internal
 public final class ClusterMetadataLog {
   private static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 
@@ -104,7 +102,6 @@ public final class ClusterMetadataLog {
   }
 
   /** As {@link #read(List, Set)}, in the view of a run. */
-  @Internal
   public static ClusterMetadataLog read(EvidenceView view, List<Path> logDirs, Set<String> topics) {
     return read(view, logDirs, topics, false);
   }
@@ -121,7 +118,6 @@ public final class ClusterMetadataLog {
   }
 
   /** As {@link #read(List, Set, boolean)}, in the view of a run. */
-  @Internal
   public static ClusterMetadataLog read(
       EvidenceView view, List<Path> logDirs, Set<String> topics, boolean isMigrating) {
     return readMatching(view, logDirs, topics::contains, isMigrating);
@@ -134,7 +130,6 @@ public final class ClusterMetadataLog {
   }
 
   /** As {@link #readMatching(List, Predicate, boolean)}, in the view of a run. */
-  @Internal
   public static ClusterMetadataLog readMatching(
       EvidenceView view, List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
     return readMatching(view, logDirs, topics, isMigrating, MetadataState.CHANGE_LIMIT);
@@ -154,7 +149,6 @@ public final class ClusterMetadataLog {
   }
 
   /** The last state of all topics. Their history begins only at the newest snapshot. */
-  @Internal
   public static ClusterMetadataLog readLatest(
       EvidenceView view, List<Path> logDirs, boolean isMigrating) {
     return replayed(
@@ -278,13 +272,11 @@ public final class ClusterMetadataLog {
   }
 
   /** The copy of {@code __cluster_metadata-0} that was read; empty if there is none. */
-  @Internal
   public Optional<Path> directory() {
     return readFrom.map(logDir -> logDir.resolve(InternalTopic.CLUSTER_METADATA.topic() + "-0"));
   }
 
   /** Whether reading only this log dir's copy would give the same metadata and the same notes. */
-  @Internal
   public boolean isOnlyFrom(Path logDir) {
     return notes.isEmpty() && readFrom.equals(Optional.of(logDir));
   }
@@ -396,7 +388,6 @@ public final class ClusterMetadataLog {
   }
 
   /** The rack with which a broker last registered, which is "" for none; empty if unknown. */
-  @Internal
   public Optional<String> rack(int nodeId) {
     return Optional.ofNullable(racks.get(nodeId));
   }
@@ -437,7 +428,6 @@ public final class ClusterMetadataLog {
   }
 
   /** Whether a broker has not asked for a shutdown since it was last unfenced. */
-  @Internal
   public boolean endsWithoutShutdown(int nodeId) {
     return brokerEvents(nodeId).stream()
         .map(BrokerEvent::kind)
@@ -448,7 +438,6 @@ public final class ClusterMetadataLog {
   }
 
   /** Whether a broker has registered with none of its earlier log dirs, between two offsets. */
-  @Internal
   public boolean hasReplacedLogDirs(int nodeId, long afterOffset, long beforeOffset) {
     return withNewLogDirs.stream()
         .anyMatch(
@@ -506,13 +495,11 @@ public final class ClusterMetadataLog {
   }
 
   /** The offsets from which on the times may be those of another controller's clock. */
-  @Internal
   public List<Long> controllerChanges() {
     return controllerChanges;
   }
 
   /** The offset after the last record that was read; -1 without a log. */
-  @Internal
   public long endOffset() {
     return endOffset;
   }
@@ -521,7 +508,6 @@ public final class ClusterMetadataLog {
    * The node ids of the registered controllers. They register from metadata.version 3.7 on
    * (KIP-919).
    */
-  @Internal
   public Set<Integer> controllers() {
     return controllers;
   }

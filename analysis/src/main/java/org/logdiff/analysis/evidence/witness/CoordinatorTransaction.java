@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
 
@@ -48,7 +47,6 @@ import org.logdiff.format.internal.TransactionStatus;
  * @param producerId of the data
  * @param entries in order, at least one
  */
-@Internal
 public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> entries) {
   public CoordinatorTransaction {
     entries = List.copyOf(entries);

@@ -17,7 +17,6 @@ import org.logdiff.analysis.evidence.replica.LogEnd;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -32,7 +31,6 @@ import org.logdiff.format.privacy.Shown;
 /**
  * The partitions of {@code __consumer_offsets} and {@code __share_group_state} in some log dirs.
  */
-@Internal
 public final class GroupLogs {
   private static final List<String> TOPICS = List.of("__consumer_offsets", "__share_group_state");
 
@@ -65,7 +63,6 @@ public final class GroupLogs {
   }
 
   /** As {@link #GroupLogs(Map, List)}, in the view of a run. */
-  @Internal
   public GroupLogs(EvidenceView view, Map<Path, String> logDirs, List<NotExamined> notes) {
     this.view = view;
     this.notes = notes;

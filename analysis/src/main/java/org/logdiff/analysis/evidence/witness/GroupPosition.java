@@ -3,7 +3,6 @@ package org.logdiff.analysis.evidence.witness;
 import java.util.List;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.format.Internal;
 
 /**
  * How far a group had come in a partition at a time.
@@ -13,7 +12,6 @@ import org.logdiff.format.Internal;
  * @param acknowledged of a share group: what it has acknowledged just then
  * @param exhibit the record that says so
  */
-@Internal
 public record GroupPosition(
     String group,
     boolean isShareGroup,

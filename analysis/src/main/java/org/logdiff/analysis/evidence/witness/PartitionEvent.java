@@ -2,7 +2,6 @@ package org.logdiff.analysis.evidence.witness;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 
 /**
@@ -17,7 +16,6 @@ import org.logdiff.format.KafkaUuid;
  * @param partitionEpoch rises by one with each change; -1 if unknown
  * @param lastKnownElr while the partition has no leader, Kafka keeps its last leader here
  */
-@Internal
 public record PartitionEvent(
     Kind kind,
     RecordPoint at,

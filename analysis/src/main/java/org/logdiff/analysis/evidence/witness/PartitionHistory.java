@@ -5,14 +5,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 
 /**
  * The leaders and in-sync replicas of a partition over time.
  *
  * @param events in order, at least one
  */
-@Internal
 public record PartitionHistory(int partition, List<PartitionEvent> events) {
   public PartitionHistory {
     events = List.copyOf(events);

@@ -2,14 +2,12 @@ package org.logdiff.analysis.evidence.witness;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.format.Internal;
 
 /**
  * What a topic's configuration falls back to at the brokers, the strongest first.
  *
  * <p>Source: {@code org.apache.kafka.server.config.ServerTopicConfigSynonyms}, Kafka 4.4.0.
  */
-@Internal
 public final class TopicConfigSynonyms {
   private static final Map<String, List<String>> BROKER_NAMES =
       Map.ofEntries(

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 
 /**
@@ -18,7 +17,6 @@ import org.logdiff.format.KafkaUuid;
  * @param partitions by number
  * @param configChanges in order
  */
-@Internal
 public record TopicHistory(
     String name,
     KafkaUuid topicId,

@@ -16,7 +16,6 @@ import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionLogRecord;
@@ -29,7 +28,6 @@ import org.logdiff.format.internal.TransactionLogRecord;
  * <p>Any log dir may lack any of it. What could not be read is in {@link #notes()}, and nothing is
  * concluded across it.
  */
-@Internal
 public final class TransactionCoordinatorLog {
   public static final String TOPIC = "__transaction_state";
 
@@ -54,7 +52,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** As {@link #read(List, LongPredicate)}, in the view of a run. */
-  @Internal
   public static TransactionCoordinatorLog read(
       EvidenceView view, List<Path> logDirs, LongPredicate isAskedFor) {
     return read(view, logDirs, isAskedFor, state -> {});
@@ -71,7 +68,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** As {@link #read(List, LongPredicate, Consumer)}, in the view of a run. */
-  @Internal
   public static TransactionCoordinatorLog read(
       EvidenceView view,
       List<Path> logDirs,
@@ -85,7 +81,6 @@ public final class TransactionCoordinatorLog {
    *
    * @param observers by the number of a partition, who gets its states
    */
-  @Internal
   public static TransactionCoordinatorLog read(
       EvidenceView view,
       List<Path> logDirs,
@@ -102,7 +97,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** As {@link #readAll(List, int)}, in the view of a run. */
-  @Internal
   public static TransactionCoordinatorLog readAll(
       EvidenceView view, List<Path> logDirs, int threads) {
     return read(view, logDirs, producerId -> true, partition -> state -> {}, threads);
@@ -123,7 +117,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** What the callers so far could have learnt from further partitions of the topic. */
-  @Internal
   @SuppressWarnings("exports")
   public StateQuestions openQuestions() {
     return topic.openQuestions();
@@ -159,7 +152,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** By the number of each partition of the topic that a log dir has. */
-  @Internal
   @SuppressWarnings("exports")
   public Map<Integer, StateCoverage> coverage() {
     return Collections.unmodifiableMap(topic.coverage());
@@ -201,7 +193,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** The producer ids of those entries, in order. */
-  @Internal
   public LongStream producerIdsIn(TopicPartition partition) {
     return topic.suspects(index -> index.in(partition));
   }
@@ -230,7 +221,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** The coordinator's side of an alignment with a producer's batches in a partition. */
-  @Internal
   @SuppressWarnings("exports")
   public List<LoggedTransaction> sequenceOf(long producerId, TopicPartition partition) {
     ProducerHistory history = history(producerId);
@@ -284,7 +274,6 @@ public final class TransactionCoordinatorLog {
    *
    * @param markerMs the timestamp of that marker; -1 if there is none
    */
-  @Internal
   public Optional<CoordinatorOutcome> outcomeAfter(
       long markerMs,
       long producerId,
@@ -301,7 +290,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** The same for a caller that knows the data's neighbours in the partition. */
-  @Internal
   @SuppressWarnings("exports")
   public Optional<CoordinatorOutcome> outcomeOf(
       long producerId,

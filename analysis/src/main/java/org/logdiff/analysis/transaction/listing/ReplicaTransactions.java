@@ -10,7 +10,6 @@ import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 
 /**
  * The transactions of an opened replica.
@@ -18,7 +17,6 @@ import org.logdiff.format.Internal;
  * @param transactions those that the filter lets through: the last ended ones, then the open ones
  * @param notListed how many more ended ones there are
  */
-@Internal
 public record ReplicaTransactions(
     ListedReplica replica,
     Totals totals,
