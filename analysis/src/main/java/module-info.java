@@ -7,22 +7,22 @@ module org.logdiff.analysis {
 
   exports org.logdiff.analysis;
   exports org.logdiff.analysis.check;
-  exports org.logdiff.analysis.cleaner;
-  exports org.logdiff.analysis.config;
+  exports org.logdiff.analysis.diagnosis.cleaner;
+  exports org.logdiff.analysis.evidence.config;
   exports org.logdiff.analysis.inspect;
   exports org.logdiff.analysis.report;
   exports org.logdiff.analysis.transaction.listing;
-  exports org.logdiff.analysis.witness;
+  exports org.logdiff.analysis.evidence.witness;
 
   // The records in the manifests of fetched and of slim copies.
-  opens org.logdiff.analysis.assess to
+  opens org.logdiff.analysis.diagnosis.assess to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.fetched to
+  opens org.logdiff.analysis.evidence.fetched to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.replica.select to
+  opens org.logdiff.analysis.evidence.replica.select to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.replica.slim to
+  opens org.logdiff.analysis.evidence.replica.slim to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.check.start to
+  opens org.logdiff.analysis.diagnosis.check.start to
       com.fasterxml.jackson.databind;
 }

@@ -139,7 +139,8 @@ public final class ClusterComparison {
     this(view, request, new PagePool(request.memoryBytes()), ResolverScope.WHOLE);
   }
 
-  ClusterComparison(EvidenceView ofRun, ComparisonRequest request, PagePool memory, ResolverScope scope) {
+  ClusterComparison(
+      EvidenceView ofRun, ComparisonRequest request, PagePool memory, ResolverScope scope) {
     view = LogDirectory.keepingListings(ofRun);
     unread = UnreadFiles.fromNowOn(view);
     this.memory = memory;

@@ -234,7 +234,8 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
 
   @Override
   public Result<R> finish(List<Path> fetched, Set<TopicPartition> ofParts) {
-    ResolverScope rest = ResolverScope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
+    ResolverScope rest =
+        ResolverScope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
     ClusterComparison cluster = examine(request, fetched, rest, Set.of(), any -> false);
     List<NotExamined> leftAside = new ArrayList<>(cluster.notes());
     leftAside.addAll(notes);

@@ -64,6 +64,8 @@ class LossFactsLawTest {
             .orElseThrow(() -> new AssertionError(history + ComparedHistory.findings(report)));
 
     assertEquals(
-        isWrittenAgain, finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS), history);
+        isWrittenAgain,
+        finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS),
+        history);
   }
 }

@@ -68,7 +68,8 @@ class ObservedLivesTest {
       for (ComparisonReport report : List.of(often, seldom)) {
         Set<String> added = new TreeSet<>(truth.kindsOfProblems(report));
         added.removeAll(truth.kindsOfProblems(without));
-        if (findings(report).anyMatch(each -> each.detail().has(FindingDetail.Fact.NO_CAUSE_FITS))) {
+        if (findings(report)
+            .anyMatch(each -> each.detail().has(FindingDetail.Fact.NO_CAUSE_FITS))) {
           added.add("true observations are said to leave no cause");
         }
         if (!added.isEmpty()) {

@@ -182,7 +182,9 @@ class RepairsTest {
     Finding finding =
         new FindingBuilder(kind, "1", "kafka2", "")
             .at(0)
-            .detail(FindingDetail.of(FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED))
+            .detail(
+                FindingDetail.of(
+                    FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED))
             .build();
     RepairCheck check =
         new RepairCheck(

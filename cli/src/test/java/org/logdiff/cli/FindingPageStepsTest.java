@@ -205,7 +205,8 @@ class FindingPageStepsTest {
                     .map(file -> new Exhibit("broker 2", Path.of(file), 0, 0, 0L, ""))
                     .toList())
             .detail(
-                FindingDetail.of(FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED)
+                FindingDetail.of(
+                        FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED)
                     .with(FindingDetail.Fact.MARKER_WAS_WRITTEN, isHanging)
                     .with(FindingDetail.Fact.COMMITTED, isHanging)
                     .with(

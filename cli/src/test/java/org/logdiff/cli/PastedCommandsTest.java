@@ -237,7 +237,8 @@ class PastedCommandsTest {
     Path archive = folder.resolve("all brokers.tgz");
     String sample = Samples.named(STUCK).directory().toString();
     bash(
-        "tar czf %s -C %s kafka1 kafka2 kafka3".formatted(PosixShell.path(archive), PosixShell.path(sample)));
+        "tar czf %s -C %s kafka1 kafka2 kafka3"
+            .formatted(PosixShell.path(archive), PosixShell.path(sample)));
 
     String text = run(TestConsole.screen(), "txns", archive.toString(), "--open").out();
 

@@ -22,7 +22,6 @@ import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
-import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.Observation.TopicSettings;
 
@@ -153,7 +152,7 @@ final class TopicSettingsReader {
       Optional.ofNullable(own.get(name))
           .flatMap(
               value ->
-                  KafkaCommands.isPause(name, value)
+                  CompactionPause.isPause(name, value)
                       ? CompactionPause.earlier(name, value)
                       : Optional.of(value))
           .ifPresent(value -> lags.put(name, value));
@@ -176,7 +175,7 @@ final class TopicSettingsReader {
             .min()
             .orElse(ObservedPeriod.UNKNOWN),
         onBrokers.stream().mapToLong(TopicSettingsReader::compactionDelayMs).min().orElse(0),
-        KafkaCommands.isPause(
+        CompactionPause.isPause(
             CompactionPause.MIN_LAG, own.getOrDefault(CompactionPause.MIN_LAG, "")),
         lags);
   }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 
 /**
  * What a replica's part in the report rests on.
@@ -51,7 +52,7 @@ public record ReplicaEvidence(
           value,
           from,
           isOfTopic,
-          isOfTopic && !KafkaCommands.isPause(name, value) ? value : null);
+          isOfTopic && !CompactionPause.isPause(name, value) ? value : null);
     }
   }
 

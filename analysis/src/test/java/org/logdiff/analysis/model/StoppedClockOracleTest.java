@@ -15,13 +15,14 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.analysis.advice.plan.words.KafkaTools;
 
 /**
  * What stops Kafka's own cleaner from removing tombstones and markers, as findings advise. The log
  * holds a value, its tombstone and more, and passes are due.
  */
 class StoppedClockOracleTest {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
   private static final long DAY_MS = 86_400_000;
   private static final long LATER_MS = Cluster.START_MS + 1000 * DAY_MS;
   private static final TopicConfig FAST = TopicConfig.standard();
@@ -68,7 +69,7 @@ class StoppedClockOracleTest {
 
   /** What the command adds to the topic's configuration. */
   private static Map<String, String> added() {
-    String[] words = KafkaCommands.stopTheClock("foo").split(" ");
+    String[] words = TOOLS.pauseCompaction(List.of("foo"), Map.of()).text().split(" ");
     Map<String, String> added = new HashMap<>();
     for (String pair : words[List.of(words).indexOf("--add-config") + 1].split(",")) {
       added.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,10 +21,10 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
+import org.logdiff.analysis.advice.plan.words.KafkaTools;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -33,6 +34,7 @@ import org.logdiff.samples.Samples;
 
 /** What is at risk on captured replicas, right after they were captured. */
 class RiskTruthTest {
+  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
   @TempDir Path temporary;
 
   private static PartitionRisk assess(String name, int... brokers) throws IOException {
@@ -142,8 +144,7 @@ class RiskTruthTest {
   /** Once the command that stops the clock was run, nothing goes; the topic has it set here. */
   @Test
   void aStoppedClockKeepsWhatIsNeeded() throws Exception {
-    GivenConfig stopped =
-        GivenConfig.of(List.of("min.compaction.lag.ms=" + KafkaCommands.NO_CLEANING_MS));
+    GivenConfig stopped = GivenConfig.of(List.of("min.compaction.lag.ms=99999999999999"));
     for (String name :
         List.of("last-surviving-tombstone", "last-surviving-stamped-tombstone", "behind")) {
       PartitionRisk risk = assess(Samples.named(name), stopped);
@@ -152,7 +153,12 @@ class RiskTruthTest {
       assertEquals(List.of(3L), risk.kept().stream().map(RecordAtRisk::offset).toList(), name);
       assertTrue(
           risk.remedy().stream()
-              .noneMatch(step -> KafkaCommands.stopTheClock("foo").equals(step.command())),
+              .noneMatch(
+                  step ->
+                      TOOLS
+                          .pauseCompaction(List.of("foo"), Map.of())
+                          .text()
+                          .equals(step.command())),
           risk.remedy()::toString);
     }
     PartitionRisk gone = assess(Samples.named("tombstone-gone-before-catch-up"), stopped);

@@ -144,7 +144,8 @@ record SideBySide(
       page.offer(
           INDENT,
           "The verdict is " + verdict + ". For the findings and the plan, run:",
-          Command.comparison().and("-p " + PosixShell.word(report.partitions().get(0).partition())));
+          Command.comparison()
+              .and("-p " + PosixShell.word(report.partitions().get(0).partition())));
     }
     new NotExaminedSection(page, "what is shown may be wrong").render(notes, detail);
   }

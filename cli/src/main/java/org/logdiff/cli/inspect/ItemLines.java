@@ -146,7 +146,9 @@ final class ItemLines {
     boolean isOpen = cursor.open(batch.bytes(), 0);
     while (isOpen && cursor.next()) {
       DecodedField key =
-          shown.keys() ? decoder.translate(RecordDecoder.Part.KEY, topic, cursor) : DecodedField.NOTHING;
+          shown.keys()
+              ? decoder.translate(RecordDecoder.Part.KEY, topic, cursor)
+              : DecodedField.NOTHING;
       DecodedField value =
           shown.values()
               ? decoder.translate(RecordDecoder.Part.VALUE, topic, cursor)

@@ -44,7 +44,11 @@ public final class KeyHistoryRenderer {
   private final TextLength detail;
 
   public KeyHistoryRenderer(
-      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues, TextLength detail) {
+      Paint paint,
+      Printable printable,
+      KeyDisclosure keys,
+      boolean showsValues,
+      TextLength detail) {
     this.detail = detail;
     this.paint = paint;
     this.printable = printable;

@@ -34,6 +34,8 @@ public final class DetailOptions {
     } else if (quiet) {
       return TextLength.QUIET;
     }
-    return console.variable("LOGDIFF_VERBOSE").equals("1") ? TextLength.VERBOSE : TextLength.SUMMARY;
+    return console.variable("LOGDIFF_VERBOSE").equals("1")
+        ? TextLength.VERBOSE
+        : TextLength.SUMMARY;
   }
 }

@@ -295,7 +295,9 @@ final class ForecastRenderer {
     }
     List<String> selection =
         partitions.size() <= MOST_SELECTED
-            ? partitions.stream().map(each -> "--partition=" + PosixShell.word(each.toString())).toList()
+            ? partitions.stream()
+                .map(each -> "--partition=" + PosixShell.word(each.toString()))
+                .toList()
             : partitions.stream()
                 .map(each -> "--topic=" + PosixShell.word(each.topic()))
                 .distinct()

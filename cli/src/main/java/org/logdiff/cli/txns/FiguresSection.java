@@ -34,7 +34,9 @@ final class FiguresSection {
     table(
         "topic",
         report.topics().stream()
-            .sorted(Comparator.comparing(SurveyReport.OfTopic::figures, HealthFigures.MOST_HOLDING_FIRST))
+            .sorted(
+                Comparator.comparing(
+                    SurveyReport.OfTopic::figures, HealthFigures.MOST_HOLDING_FIRST))
             .map(each -> Map.entry(each.topic(), each.figures()))
             .toList(),
         most);

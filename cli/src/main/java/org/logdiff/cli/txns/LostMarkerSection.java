@@ -107,7 +107,9 @@ record LostMarkerSection(List<LostMarker> lost) {
                     // Of a running cluster, the comparison otherwise fetches only the compacted
                     // topics.
                     : partitions.stream()
-                        .map(each -> "-t " + PosixShell.word(each.substring(0, each.lastIndexOf('-'))))
+                        .map(
+                            each ->
+                                "-t " + PosixShell.word(each.substring(0, each.lastIndexOf('-'))))
                         .distinct()
                         .toList()));
     page.blank();

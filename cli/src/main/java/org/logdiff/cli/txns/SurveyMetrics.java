@@ -36,7 +36,8 @@ public final class SurveyMetrics {
               "p99_duration_seconds",
               "The 99th percentile of the same durations.",
               figures -> seconds(figures.percentile99Ms())),
-          new Figure("markers_per_second", "COMMIT and ABORT markers.", HealthFigures::markersPerSecond),
+          new Figure(
+              "markers_per_second", "COMMIT and ABORT markers.", HealthFigures::markersPerSecond),
           new Figure(
               "records_per_transaction",
               "The mean in one partition.",

@@ -229,7 +229,8 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
               .filter(group -> group.isWaiting() == isWaiting)
               .map(BlockedPartition.Group::group)
               .toList();
-      int named = detail == TextLength.VERBOSE ? names.size() : Math.min(GROUPS_NAMED, names.size());
+      int named =
+          detail == TextLength.VERBOSE ? names.size() : Math.min(GROUPS_NAMED, names.size());
       if (!names.isEmpty()) {
         sentences.add(
             (isWaiting ? "Groups that wait there: " : "Groups that have not got there yet: ")

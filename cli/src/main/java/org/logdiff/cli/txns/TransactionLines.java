@@ -42,7 +42,8 @@ final class TransactionLines {
   private final ToLongFunction<ListedTransaction> timeMs;
   private final String day;
 
-  TransactionLines(Page page, List<ListedTransaction> transactions, Fates fates, TextLength detail) {
+  TransactionLines(
+      Page page, List<ListedTransaction> transactions, Fates fates, TextLength detail) {
     List<Abort> aborts = fates.aborts();
     this.page = page;
     this.transactions =

@@ -152,7 +152,8 @@ final class FilesCheck {
   }
 
   /** Whether the batch has the header that an exhibit states, if the exhibit states one. */
-  private boolean hasHeader(DocumentNode exhibit, ReadOnlyFile file, long position) throws IOException {
+  private boolean hasHeader(DocumentNode exhibit, ReadOnlyFile file, long position)
+      throws IOException {
     if (!exhibit.node().hasNonNull("header")) {
       return true;
     }

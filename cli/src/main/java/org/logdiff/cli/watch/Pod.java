@@ -40,7 +40,8 @@ record Pod(String namespace, String name, String repairSet) {
 
   /** Waits until the repair pod is ready. */
   Command startRepairPod() {
-    return scale(1).and("&&", kubectl(), "rollout status", PosixShell.word("statefulset/" + repairSet));
+    return scale(1)
+        .and("&&", kubectl(), "rollout status", PosixShell.word("statefulset/" + repairSet));
   }
 
   Command stopRepairPod() {

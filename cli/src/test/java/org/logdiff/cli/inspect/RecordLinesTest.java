@@ -68,7 +68,8 @@ class RecordLinesTest {
             if (lines.write(item)) {
               byte[] general =
                   JsonLines.line(
-                      LogItemJson.RecordJson.of(item, shown, DecodedField.NOTHING, null, null, AT_MS));
+                      LogItemJson.RecordJson.of(
+                          item, shown, DecodedField.NOTHING, null, null, AT_MS));
               assertEquals(new String(general, StandardCharsets.US_ASCII), written(text));
               written++;
             } else {

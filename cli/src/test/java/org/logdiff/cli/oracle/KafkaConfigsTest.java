@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.tools.ConfigCommand;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.report.KafkaCommands;
+import org.logdiff.analysis.advice.plan.words.KafkaTools;
 
 /** The commands that stop and start the clock, as {@code kafka-configs.sh} itself reads them. */
 class KafkaConfigsTest {
-  private static final String LAG_MS = Long.toString(KafkaCommands.NO_CLEANING_MS);
+  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
+  private static final String LAG_MS = "99999999999999";
 
   /** What the tool would add and delete. It has no public way to ask. */
   private record Change(Map<?, ?> added, List<?> deleted) {
@@ -42,17 +43,18 @@ class KafkaConfigsTest {
 
   @Test
   void stopAndStart() throws ReflectiveOperationException {
-    Change stop = Change.of(KafkaCommands.stopTheClock("foo"));
+    Change stop = Change.of(TOOLS.pauseCompaction(List.of("foo"), Map.of()).text());
     assertEquals(
         Map.of("min.compaction.lag.ms", LAG_MS, "max.compaction.lag.ms", LAG_MS), stop.added());
     assertEquals(List.of(), stop.deleted());
-    Change start = Change.of(KafkaCommands.startTheClock("foo"));
+    Change start = Change.of(TOOLS.resumeCompaction(List.of("foo"), Map.of()).text());
     assertEquals(Map.of(), start.added());
     assertEquals(List.of("min.compaction.lag.ms", "max.compaction.lag.ms"), start.deleted());
     Change restored =
         Change.of(
-            KafkaCommands.startTheClock(
-                "foo", Map.of("min.compaction.lag.ms", "60000"), List.of("max.compaction.lag.ms")));
+            TOOLS
+                .resumeCompaction(List.of("foo"), Map.of("min.compaction.lag.ms", "60000"))
+                .text());
     assertEquals(Map.of("min.compaction.lag.ms", "60000"), restored.added());
     assertEquals(List.of("max.compaction.lag.ms"), restored.deleted());
   }

@@ -134,7 +134,8 @@ public record StoredVerdict(
                   || (!symptoms.stuck().isEmpty()
                       && group.findings().stream()
                           .anyMatch(
-                              each -> each.detail().has(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY))));
+                              each ->
+                                  each.detail().has(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY))));
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */

@@ -1,14 +1,15 @@
 package org.logdiff.analysis.advice.plan;
 
-import static org.logdiff.analysis.advice.plan.NeededFact.Source.CHECK;
-import static org.logdiff.analysis.advice.plan.NeededFact.Source.EVIDENCE;
-import static org.logdiff.analysis.advice.plan.NeededFact.Source.OPERATOR;
-import static org.logdiff.analysis.advice.plan.NeededFact.Source.OWNER;
-import static org.logdiff.analysis.advice.plan.NeededFact.Source.PRESENT_SETTING;
+import static org.logdiff.analysis.diagnosis.assess.FactSource.CHECK;
+import static org.logdiff.analysis.diagnosis.assess.FactSource.EVIDENCE;
+import static org.logdiff.analysis.diagnosis.assess.FactSource.OPERATOR;
+import static org.logdiff.analysis.diagnosis.assess.FactSource.OWNER;
+import static org.logdiff.analysis.diagnosis.assess.FactSource.PRESENT_SETTING;
 
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 
 /**
@@ -35,7 +36,8 @@ public enum NeededFact {
   /** The key is deleted under every possible cause. */
   KEY_IS_DELETED(EVIDENCE, OPERATOR),
   /** The two facts above rest on this one: an outage was shorter than delete.retention.ms. */
-  OUTAGE_WAS_HARMLESS(EVIDENCE, OPERATOR),
+  OUTAGE_WAS_HARMLESS(
+      Stream.of(FactSource.values()).filter(FactSource::provesThePast).toArray(FactSource[]::new)),
 
   /** The topic's cleanup.policy and retention let the records go. */
   RECORDS_HAVE_EXPIRED(EVIDENCE, OPERATOR, PRESENT_SETTING),
@@ -70,25 +72,6 @@ public enum NeededFact {
   OLD_TOPIC_IS_SAVED(EVIDENCE, CHECK),
   TOPIC_IS_NOT_INTERNAL(EVIDENCE);
 
-  /** Where the knowledge of a fact comes from. */
-  public enum Source {
-    /** Replicas, internal topics, the metadata log, text logs or observations of that time. */
-    EVIDENCE,
-    /** A statement that the evidence does not contradict. */
-    OPERATOR,
-    /** The owner of the application, for just these records. */
-    OWNER,
-    /** A setting as it was seen later, as in a properties file or a broker's answer. */
-    PRESENT_SETTING,
-    /** A precondition that a script or the operator checks when the step is carried out. */
-    CHECK,
-    /**
-     * A default, a refused or filtered request, a witness that was set aside, or nothing. It may
-     * rank causes, and no fact accepts it.
-     */
-    ASSUMPTION
-  }
-
   /**
    * For the script of {@code key --misdirected}. The other scripts and the commit program carry out
    * steps of a plan.
@@ -101,17 +84,17 @@ public enum NeededFact {
           ALL_REPLICAS_IN_ISR,
           NO_NEWER_VALUE);
 
-  private final List<Source> sources;
+  private final List<FactSource> sources;
 
-  NeededFact(Source... sources) {
+  NeededFact(FactSource... sources) {
     this.sources = List.of(sources);
   }
 
-  public boolean accepts(Source source) {
+  public boolean accepts(FactSource source) {
     return sources.contains(source);
   }
 
-  void require(Source source, String stepId) {
+  void require(FactSource source, String stepId) {
     if (!accepts(source)) {
       throw new IllegalStateException(
           "the step " + stepId + " was planned without proof of " + this);
@@ -125,7 +108,7 @@ public enum NeededFact {
 
   /** Whether the fact may rest on the present value of a setting. */
   public boolean accepts(ConfigValue setting) {
-    return accepts(setting.isKnown() ? PRESENT_SETTING : Source.ASSUMPTION);
+    return accepts(setting.isKnown() ? PRESENT_SETTING : FactSource.ASSUMPTION);
   }
 
   /** For one partition. Without a correct replica, a rebuild needs other facts in its place. */

@@ -230,7 +230,8 @@ final class PartitionPlanner {
           .requiring(Precondition.SOURCE_HAS_DECIDED_KEYS, keys.isRebuiltOnlyForKeys(replica))
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
       if (assessment.restsOnStatement()
-          || lacks.stream().anyMatch(each -> each.detail().has(FindingDetail.Fact.RETENTION_WAS_STATED))) {
+          || lacks.stream()
+              .anyMatch(each -> each.detail().has(FindingDetail.Fact.RETENTION_WAS_STATED))) {
         actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
       }
       if (!hasSource) {

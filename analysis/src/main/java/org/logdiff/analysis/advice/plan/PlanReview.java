@@ -162,7 +162,8 @@ public final class PlanReview {
                     Target.of(
                         target.assessment(),
                         target.findings().stream()
-                            .filter(each -> !each.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE))
+                            .filter(
+                                each -> !each.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE))
                             .toList()))
             .filter(target -> !target.findings().isEmpty())
             .toList();

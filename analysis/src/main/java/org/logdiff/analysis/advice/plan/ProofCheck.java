@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.advice.plan.NeededFact.Source;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.report.Finding;
 
@@ -30,9 +30,9 @@ final class ProofCheck {
     }
   }
 
-  private static Source sourceOf(NeededFact fact, Target target) {
+  private static FactSource sourceOf(NeededFact fact, Target target) {
     Assessment partition = target.assessment();
-    Source ofVerdict = partition.restsOnStatement() ? Source.OPERATOR : Source.EVIDENCE;
+    FactSource ofVerdict = partition.restsOnStatement() ? FactSource.OPERATOR : FactSource.EVIDENCE;
     return switch (fact) {
       case SOURCE_IS_CORRECT ->
           partition.isCompared()
@@ -50,20 +50,21 @@ final class ProofCheck {
               ofVerdict);
       case DISPUTED_VALUES_ARE_SAVED ->
           partition.disputes().keys().isEmpty()
-              ? Source.EVIDENCE
+              ? FactSource.EVIDENCE
               : checked(target, Precondition.DISPUTED_VALUES_SAVED);
       case EACH_KEY_IS_DECIDED -> partition.provenSources().isEmpty() ? decided(target) : ofVerdict;
-      case TOPIC_IS_NOT_INTERNAL -> onlyIf(partition.mayBeWritten(), Source.EVIDENCE);
+      case TOPIC_IS_NOT_INTERNAL -> onlyIf(partition.mayBeWritten(), FactSource.EVIDENCE);
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
       case OUTAGE_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
           throw new IllegalArgumentException(fact + " is checked where the setting is read");
       case NEW_LOG_IS_SOUND, NO_BETTER_COPY, NO_WANTED_RECORD_IS_LEFT_OUT, OLD_TOPIC_IS_SAVED ->
           throw new IllegalArgumentException(fact + " is a fact of export and salvage");
       case RECORDS_ARE_NOT_NEEDED ->
-          onlyIf(target.preconditions().contains(Precondition.RECORDS_NOT_NEEDED), Source.OWNER);
-      case TRANSACTION_IS_ABANDONED -> onlyIf(isAbandoned(target), Source.EVIDENCE);
-      case TRANSACTION_WAS_COMMITTED -> onlyIf(wasCommitted(target), Source.EVIDENCE);
-      case FILES_ARE_AT_FAULT -> onlyIf(!target.findings().isEmpty(), Source.EVIDENCE);
+          onlyIf(
+              target.preconditions().contains(Precondition.RECORDS_NOT_NEEDED), FactSource.OWNER);
+      case TRANSACTION_IS_ABANDONED -> onlyIf(isAbandoned(target), FactSource.EVIDENCE);
+      case TRANSACTION_WAS_COMMITTED -> onlyIf(wasCommitted(target), FactSource.EVIDENCE);
+      case FILES_ARE_AT_FAULT -> onlyIf(!target.findings().isEmpty(), FactSource.EVIDENCE);
       case NO_TRANSACTION_RUNS -> checked(target, Precondition.LISTED_AS_HANGING);
       case NO_REPLICA_HAS_MARKER -> checked(target, Precondition.OPEN_ON_ALL_REPLICAS);
       case SAME_TOPIC -> checked(target, Precondition.SAME_TOPIC_ID);
@@ -73,7 +74,7 @@ final class ProofCheck {
       case ALL_REPLICAS_IN_ISR -> checked(target, Precondition.ALL_REPLICAS_IN_ISR);
       case PAUSE_IS_NOT_NEEDED ->
           target.preconditions().contains(Precondition.OUTCOME_CONFIRMED)
-              ? Source.OWNER
+              ? FactSource.OWNER
               : checked(target, Precondition.COMPARISON_CLEAN);
       case BROKER_IS_STOPPED -> checked(target, Precondition.BROKER_STOPPED);
       case BROKER_CANNOT_BE_ELECTED -> checked(target, Precondition.NOT_IN_ISR_OR_ELR);
@@ -82,26 +83,26 @@ final class ProofCheck {
     };
   }
 
-  private static Source decided(Target target) {
+  private static FactSource decided(Target target) {
     Assessment partition = target.assessment();
     Precondition answer =
         partition.isInternal() ? Precondition.ASKED_KEYS_DELETED : Precondition.KEYS_DECIDED;
     if (target.preconditions().contains(answer)) {
-      return Source.OWNER;
+      return FactSource.OWNER;
     }
     return onlyIf(
         partition.isInternal()
             ? AskedEntries.in(partition).isEmpty()
             : partition.disputes().keys().isEmpty(),
-        Source.EVIDENCE);
+        FactSource.EVIDENCE);
   }
 
-  private static Source checked(Target target, Precondition precondition) {
-    return onlyIf(target.preconditions().contains(precondition), Source.CHECK);
+  private static FactSource checked(Target target, Precondition precondition) {
+    return onlyIf(target.preconditions().contains(precondition), FactSource.CHECK);
   }
 
-  private static Source onlyIf(boolean isShown, Source source) {
-    return isShown ? source : Source.ASSUMPTION;
+  private static FactSource onlyIf(boolean isShown, FactSource source) {
+    return isShown ? source : FactSource.ASSUMPTION;
   }
 
   private static boolean areDeleted(Target target) {

@@ -205,7 +205,9 @@ public enum Provision {
           partition(Assessment::isFetched)
               .or(
                   target ->
-                      target.details().anyMatch(each -> each.has(FindingDetail.Fact.FROM_RUNNING_BROKER)));
+                      target
+                          .details()
+                          .anyMatch(each -> each.has(FindingDetail.Fact.FROM_RUNNING_BROKER)));
       case OFFER_PURGE ->
           partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
       case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
@@ -223,10 +225,13 @@ public enum Provision {
                   .details()
                   .anyMatch(each -> each.timeout() != null && !each.timeout().hasPassed());
       case ADD_METADATA_LOG ->
-          target -> target.details().anyMatch(each -> each.has(FindingDetail.Fact.METADATA_MAY_DECIDE));
+          target ->
+              target.details().anyMatch(each -> each.has(FindingDetail.Fact.METADATA_MAY_DECIDE));
       case ADD_OTHER_PARTITIONS ->
           target ->
-              target.details().anyMatch(each -> each.has(FindingDetail.Fact.OTHER_PARTITIONS_MAY_DECIDE));
+              target
+                  .details()
+                  .anyMatch(each -> each.has(FindingDetail.Fact.OTHER_PARTITIONS_MAY_DECIDE));
       case ADD_CONTROLLERS ->
           target ->
               target
@@ -248,7 +253,8 @@ public enum Provision {
               target
                   .details()
                   .anyMatch(
-                      each -> each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER) && each.timeout() == null);
+                      each ->
+                          each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER) && each.timeout() == null);
       case MAY_BE_ONE_TRANSACTION ->
           target ->
               target
@@ -259,7 +265,9 @@ public enum Provision {
                               && !each.has(FindingDetail.Fact.LOST_IN_LEADER_CHANGE));
       case START_COORDINATORS ->
           target ->
-              target.details().anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_MAY_BE_DOWN));
+              target
+                  .details()
+                  .anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_MAY_BE_DOWN));
       case RESTORE_JOB_MEANWHILE ->
           target ->
               target
@@ -278,7 +286,9 @@ public enum Provision {
 
       case COORDINATOR_WRITES_COMMIT ->
           target ->
-              target.details().anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_WRITES_MARKER));
+              target
+                  .details()
+                  .anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_WRITES_MARKER));
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case SEGMENT_MAY_BE_REPLACED ->
           finding(each -> each.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN));
@@ -292,7 +302,8 @@ public enum Provision {
                           action.type() == START_BROKER
                               || !each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS))
                   .anyMatch(FindingActions::isTruncatedByStart);
-      case START_KEEPS_TAIL -> finding(each -> each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS));
+      case START_KEEPS_TAIL ->
+          finding(each -> each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS));
       case COMPARE_WHOLE_TOPIC -> partition(each -> each.mayBeCompacted() || each.isPausedByPlan());
       case START_MAKES_LOSS_FINAL ->
           finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);
@@ -310,7 +321,8 @@ public enum Provision {
         yield partition(each -> StartOrder.losesRecordsIfUnclean(each, order));
       }
 
-      case TAIL_AWAITS_ELECTION -> finding(each -> each.detail().has(FindingDetail.Fact.AWAITS_ELECTION));
+      case TAIL_AWAITS_ELECTION ->
+          finding(each -> each.detail().has(FindingDetail.Fact.AWAITS_ELECTION));
       case ORDER_DECIDES_ON_TAIL ->
           partition(
               each -> StartOrder.mayElect(each, replica -> StartOrder.hasTail(each, replica)));
@@ -441,7 +453,8 @@ public enum Provision {
                                       && !FindingActions.isReplacedOnAll(own, each)));
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
       case ABORT_WITHOUT_SECOND_PLAN ->
-          target -> target.details().allMatch(each -> each.has(FindingDetail.Fact.HAS_NO_COORDINATOR));
+          target ->
+              target.details().allMatch(each -> each.has(FindingDetail.Fact.HAS_NO_COORDINATOR));
       case PRODUCE_AGAIN -> partition(each -> !each.isInternal());
       case NEVER_PRODUCE -> partition(Assessment::isInternal);
       case RESET_GROUP_OFFSETS -> partition(each -> each.topic().equals("__consumer_offsets"));
@@ -462,7 +475,8 @@ public enum Provision {
       case STOP_CONSUMERS_BEFORE_START ->
           partition(each -> !each.facts().command().aboutToStart().isEmpty());
       case REPLACE_TRANSACTIONAL_ID ->
-          target -> target.details().anyMatch(each -> each.has(FindingDetail.Fact.EPOCH_IS_EXHAUSTED));
+          target ->
+              target.details().anyMatch(each -> each.has(FindingDetail.Fact.EPOCH_IS_EXHAUSTED));
       case FIND_WRONG_TOPIC_ID -> finding(each -> Directories.of(each).size() != 1);
       case WRITE_TOPIC_ID_BY_HAND -> finding(each -> Directories.topicIdToWrite(each).isEmpty());
       case CONSIDER_OTHER_REPLICAS -> partition(each -> !each.hasOneReplica());

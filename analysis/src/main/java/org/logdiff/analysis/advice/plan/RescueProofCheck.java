@@ -1,9 +1,9 @@
 package org.logdiff.analysis.advice.plan;
 
 import java.util.List;
-import org.logdiff.analysis.advice.plan.NeededFact.Source;
 import org.logdiff.analysis.advice.plan.RescueStep.ExportAction;
 import org.logdiff.analysis.advice.plan.RescueStep.SalvageAction;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 
 /**
  * As {@link ProofCheck}, for the steps of {@code export} and {@code salvage}. They have no
@@ -31,7 +31,7 @@ final class RescueProofCheck {
     return steps;
   }
 
-  private Source sourceOf(NeededFact fact) {
+  private FactSource sourceOf(NeededFact fact) {
     return switch (fact) {
       case BROKER_IS_STOPPED -> checkedBy(step.has(Operation.Type.STOP));
       case START_LOSES_NOTHING_ELSE -> checkedBy(step.has(Operation.Type.SIMULATE_START));
@@ -45,15 +45,15 @@ final class RescueProofCheck {
         yield step instanceof RescueStep.CreateTopic creation
                 && fact == NeededFact.OLD_TOPIC_IS_SAVED
             ? ofOldTopic(creation.topic(), creation.origin())
-            : Source.ASSUMPTION;
+            : FactSource.ASSUMPTION;
       }
     };
   }
 
-  private Source ofSalvage(NeededFact fact, Replacement replacement) {
+  private FactSource ofSalvage(NeededFact fact, Replacement replacement) {
     return switch (fact) {
       case NEW_LOG_IS_SOUND ->
-          replacement.objections().isEmpty() ? Source.EVIDENCE : Source.ASSUMPTION;
+          replacement.objections().isEmpty() ? FactSource.EVIDENCE : FactSource.ASSUMPTION;
       case NO_BETTER_COPY ->
           shownOr(
               replacement.nodesNotGiven().filter(List::isEmpty).isPresent(),
@@ -61,11 +61,11 @@ final class RescueProofCheck {
       case NO_WANTED_RECORD_IS_LEFT_OUT ->
           shownOr(replacement.deletedLeftOut().isEmpty(), SalvageAction.DECIDE_ON_DELETED_SEGMENTS);
       case OLD_TOPIC_IS_SAVED -> ofOldTopic(replacement.partition().topic(), replacement.origin());
-      default -> Source.ASSUMPTION;
+      default -> FactSource.ASSUMPTION;
     };
   }
 
-  private Source ofExport(NeededFact fact, List<ExportedFile> files) {
+  private FactSource ofExport(NeededFact fact, List<ExportedFile> files) {
     return switch (fact) {
       case NO_WANTED_RECORD_IS_LEFT_OUT ->
           shownOr(
@@ -73,13 +73,13 @@ final class RescueProofCheck {
               ExportAction.ACCEPT_REFUSED_RECORDS);
       case TOPIC_IS_NOT_INTERNAL ->
           files.stream().anyMatch(file -> file.topic().startsWith("__"))
-              ? Source.ASSUMPTION
-              : Source.EVIDENCE;
-      default -> Source.ASSUMPTION;
+              ? FactSource.ASSUMPTION
+              : FactSource.EVIDENCE;
+      default -> FactSource.ASSUMPTION;
     };
   }
 
-  private Source ofOldTopic(String topic, Origin origin) {
+  private FactSource ofOldTopic(String topic, Origin origin) {
     return origin.needsSaving()
         ? checkedBy(
             earlier.stream()
@@ -87,17 +87,17 @@ final class RescueProofCheck {
                     step ->
                         step instanceof RescueStep.SaveDeletedTopic save
                             && save.topic().equals(topic)))
-        : Source.EVIDENCE;
+        : FactSource.EVIDENCE;
   }
 
-  private Source shownOr(boolean isShown, Enum<?> check) {
+  private FactSource shownOr(boolean isShown, Enum<?> check) {
     return isShown
-        ? Source.EVIDENCE
+        ? FactSource.EVIDENCE
         : checkedBy(
             earlier.stream().map(RescueStep::id).anyMatch(ActionType.id(check.name())::equals));
   }
 
-  private static Source checkedBy(boolean hasCheck) {
-    return hasCheck ? Source.CHECK : Source.ASSUMPTION;
+  private static FactSource checkedBy(boolean hasCheck) {
+    return hasCheck ? FactSource.CHECK : FactSource.ASSUMPTION;
   }
 }

@@ -20,7 +20,8 @@ record StuckTail(Assessment partition, AssessedReplica replica) {
     return own().stream().anyMatch(StuckTail::isTail)
         && own().stream()
             .anyMatch(
-                each -> each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS) || isDamage(each));
+                each ->
+                    each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS) || isDamage(each));
   }
 
   /** Whether leader epochs are all that the replica needs to truncate its tail. */

@@ -263,7 +263,8 @@ public final class GivenReplica implements Closeable {
   }
 
   /** The {@link ReadSegments#balance}, with the gaps that the comparison shows to be compacted. */
-  public Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
+  public Balance balance(
+      OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
     Balance balance = segments.balance(asked, readToOffset, holes, leftOut);
     return compared.map(own -> own.verified(balance)).orElse(balance);
   }

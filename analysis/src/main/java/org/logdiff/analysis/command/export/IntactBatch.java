@@ -17,7 +17,8 @@ public final class IntactBatch implements Piece {
   /** Whether it is a marker that was damaged on disk and put right by its checksum. */
   public final boolean isRepaired;
 
-  IntactBatch(RecordBatchHeader header, byte[] array, int at, String filledFrom, boolean isRepaired) {
+  IntactBatch(
+      RecordBatchHeader header, byte[] array, int at, String filledFrom, boolean isRepaired) {
     this.header = header;
     this.array = array;
     this.at = at;

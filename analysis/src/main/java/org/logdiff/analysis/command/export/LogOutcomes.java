@@ -75,7 +75,8 @@ public final class LogOutcomes {
   /**
    * @param mustEndAll whether no coordinator will ever end what is open, as in a deleted topic
    */
-  public static LogOutcomes of(GivenReplica given, Piece.Source log, LostMarkers lost, boolean mustEndAll)
+  public static LogOutcomes of(
+      GivenReplica given, Piece.Source log, LostMarkers lost, boolean mustEndAll)
       throws IOException {
     LogOutcomes outcomes = new LogOutcomes(given, lost);
     for (Piece piece = log.next(); piece != null; piece = log.next()) {

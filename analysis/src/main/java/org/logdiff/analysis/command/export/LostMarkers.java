@@ -220,7 +220,8 @@ public final class LostMarkers {
         .map(
             outcome ->
                 new Proof(
-                    outcome.isCommit() ? LogOutcome.COMMITTED : LogOutcome.ABORTED, outcome.statement()));
+                    outcome.isCommit() ? LogOutcome.COMMITTED : LogOutcome.ABORTED,
+                    outcome.statement()));
   }
 
   private Optional<CoordinatorOutcome> coordinatorOutcome(TransactionRun run) {

@@ -174,7 +174,8 @@ final class ServedReplicas {
     Hazard hazard = finding.detail().hazard();
     if (finding.kind() == FindingKind.FILES_DISAGREE
         && hazard.invariant() == Invariant.SEGMENT_ORDER) {
-      return damage.stream().anyMatch(error -> error.detail().has(FindingDetail.Fact.SEGMENTS_OVERLAP));
+      return damage.stream()
+          .anyMatch(error -> error.detail().has(FindingDetail.Fact.SEGMENTS_OVERLAP));
     }
     if (hazard != null && hazard.cause() == Hazard.Cause.OTHER_PARTITIONS_LOG) {
       return damage.stream()

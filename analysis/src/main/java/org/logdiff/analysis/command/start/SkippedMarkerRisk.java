@@ -221,7 +221,8 @@ record SkippedMarkerRisk(
         .assumptions(
             List.of("the coordinator runs Kafka 4.3 or later, without a fix for KAFKA-20734"))
         .detail(
-            FindingDetail.NONE.withShortIsrs(List.of(new ShortIsr(null, List.of(), order, null, null))))
+            FindingDetail.NONE.withShortIsrs(
+                List.of(new ShortIsr(null, List.of(), order, null, null))))
         .build();
   }
 }

@@ -37,7 +37,6 @@ import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
-import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.format.message.InternalTopic;
 
@@ -262,7 +261,7 @@ final class CompactionAccount {
             .map(read -> read.supersededBytes() > read.nextPassFreesBytes())
             .orElse(true)
         && lagMs < config.longValue(ConfigKey.MAX_COMPACTION_LAG_MS)
-        && !KafkaCommands.isPause(CompactionPause.MIN_LAG, Long.toString(lagMs))
+        && !CompactionPause.isPause(CompactionPause.MIN_LAG, Long.toString(lagMs))
         && account.partition.flatMap(each -> InternalTopic.of(each.topic())).isEmpty()) {
       account.need(
           SpaceAction.LIMIT_COMPACTION_LAG,

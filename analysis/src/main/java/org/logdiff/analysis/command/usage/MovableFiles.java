@@ -46,7 +46,8 @@ final class MovableFiles {
   private final long atMs;
   private final BrokerNames names;
 
-  MovableFiles(EvidenceView view, List<Path> logDirs, GivenConfig config, long atMs, BrokerNames names) {
+  MovableFiles(
+      EvidenceView view, List<Path> logDirs, GivenConfig config, long atMs, BrokerNames names) {
     this.view = view;
     this.names = names;
     this.logDirs = logDirs;

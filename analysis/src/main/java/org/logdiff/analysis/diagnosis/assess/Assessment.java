@@ -15,7 +15,6 @@ import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -528,7 +527,7 @@ public final class Assessment {
 
   public boolean isCompactionPaused() {
     return settings(ConfigKey.MIN_COMPACTION_LAG_MS)
-        .anyMatch(setting -> KafkaCommands.isPause(setting.name(), setting.value()));
+        .anyMatch(setting -> CompactionPause.isPause(setting.name(), setting.value()));
   }
 
   /** Whether the pause of one of logdiff's plans is in force. Only a comparison can end it. */

@@ -303,7 +303,8 @@ public record FindingDetail(
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new FindingDetail(hazard, all, citations, loss, aliases, commits, shortIsrs, timeout, further);
+    return new FindingDetail(
+        hazard, all, citations, loss, aliases, commits, shortIsrs, timeout, further);
   }
 
   public FindingDetail without(Fact fact) {
@@ -321,7 +322,8 @@ public record FindingDetail(
 
   /** The same with another hazard. */
   public FindingDetail with(Hazard other) {
-    return new FindingDetail(other, facts, citations, loss, aliases, commits, shortIsrs, timeout, further);
+    return new FindingDetail(
+        other, facts, citations, loss, aliases, commits, shortIsrs, timeout, further);
   }
 
   public FindingDetail with(LossDetail other) {
@@ -340,11 +342,13 @@ public record FindingDetail(
   }
 
   public FindingDetail withShortIsrs(List<ShortIsr> others) {
-    return new FindingDetail(hazard, facts, citations, loss, aliases, commits, others, timeout, further);
+    return new FindingDetail(
+        hazard, facts, citations, loss, aliases, commits, others, timeout, further);
   }
 
   public FindingDetail with(FurtherKeys others) {
-    return new FindingDetail(hazard, facts, citations, loss, aliases, commits, shortIsrs, timeout, others);
+    return new FindingDetail(
+        hazard, facts, citations, loss, aliases, commits, shortIsrs, timeout, others);
   }
 
   /** Whether the coordinator can neither commit nor abort until some brokers are back. */
@@ -375,7 +379,8 @@ public record FindingDetail(
   }
 
   public FindingDetail withTimeout(Timeout other) {
-    return new FindingDetail(hazard, facts, citations, loss, aliases, commits, shortIsrs, other, further);
+    return new FindingDetail(
+        hazard, facts, citations, loss, aliases, commits, shortIsrs, other, further);
   }
 
   /**

@@ -39,7 +39,9 @@ public record KindTable(
       return lostOnAll(
           finding.detail().has(FindingDetail.Fact.LACKS_COMMIT)
               ? Lack.COMMIT
-              : finding.detail().has(FindingDetail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
+              : finding.detail().has(FindingDetail.Fact.LACKS_ABORT)
+                  ? Lack.ABORT
+                  : Lack.ANY_MARKER);
     }
     if (finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)
         && finding.kind() != FindingKind.START_SKIPS_MARKER

@@ -74,7 +74,9 @@ public record LossDetail(
     /** Those of a finding's lost record, before any assumption narrows them; empty if unknown. */
     public static Optional<Offsets> possibleFor(Finding finding) {
       return Optional.ofNullable(finding.detail().loss().possible())
-          .or(() -> Optional.ofNullable(of(new CandidateOffsets(finding.candidateOffsets(), false))));
+          .or(
+              () ->
+                  Optional.ofNullable(of(new CandidateOffsets(finding.candidateOffsets(), false))));
     }
 
     /** Null if there are no candidates. */

@@ -65,7 +65,8 @@ public final class ReplicaStates {
 
   /** Whether a possible cause blames another replica than the finding does, or no cause fits. */
   static boolean hasAlternative(Finding finding) {
-    return !othersBlamedBy(finding).isEmpty() || finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS);
+    return !othersBlamedBy(finding).isEmpty()
+        || finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS);
   }
 
   /** Whether the finding's own replica lacks nothing under one of the possible causes. */
@@ -186,7 +187,9 @@ public final class ReplicaStates {
                   : ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;
           case DIVERGED_TAIL ->
-              finding.detail().has(FindingDetail.Fact.AWAITS_ELECTION) ? null : ReplicaState.DIVERGED_TAIL;
+              finding.detail().has(FindingDetail.Fact.AWAITS_ELECTION)
+                  ? null
+                  : ReplicaState.DIVERGED_TAIL;
           case NONE -> null;
         };
     if (state != null) {

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.cleaner;
 
-
 /**
  * What a broker's producer state says to the cleaner of one producer. Source: {@code
  * UnifiedLog.lastRecordsOfActiveProducers}.

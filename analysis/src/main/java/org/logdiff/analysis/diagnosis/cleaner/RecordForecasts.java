@@ -169,7 +169,8 @@ final class RecordForecasts implements Forecasts {
     if (isInOpenTransaction
         || mustReach >= reach.firstUncleanableOffset()
         || !reach.choice().isPass()) {
-      return new OffsetRuling(Fate.KEPT_BY_OPEN_TRANSACTION, log.lastStableOffset(), null, null, false);
+      return new OffsetRuling(
+          Fate.KEPT_BY_OPEN_TRANSACTION, log.lastStableOffset(), null, null, false);
     }
     return new OffsetRuling(
         fate,

@@ -391,7 +391,8 @@ public final class InheritedLosses {
                 .isPresent()
             && !ledger.speaksOlderProtocolAround(
                 transaction.producerId(), transaction.producerEpoch());
-    CandidateOffsets gaps = isProven ? CandidateOffsets.NONE : gapsBetween(transaction.lastOffset(), before);
+    CandidateOffsets gaps =
+        isProven ? CandidateOffsets.NONE : gapsBetween(transaction.lastOffset(), before);
     List<OffsetRange> places = new ArrayList<>(gaps.ranges());
     end.ifPresent(e -> places.add(new OffsetRange(e.firstOffset(), e.firstOffset())));
     // An end that a replica has not fetched yet may lie in what is damaged or was not copied.

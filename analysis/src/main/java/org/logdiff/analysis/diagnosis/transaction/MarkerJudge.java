@@ -98,7 +98,9 @@ public final class MarkerJudge {
             : end.producerEpoch() == transaction.producerEpoch() + 1
                 && ledger.speaksProtocol2(transaction.producerId(), transaction.producerEpoch());
     CandidateOffsets gaps =
-        isOwnEnd ? CandidateOffsets.NONE : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
+        isOwnEnd
+            ? CandidateOffsets.NONE
+            : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
     boolean isExact = gaps.isEmpty();
     CandidateOffsets candidates = gaps.and(end.offset());
     ReplicaRange range = ranges.get(q);
@@ -280,7 +282,13 @@ public final class MarkerJudge {
       return candidates.ranges().get(0).first() >= ranges.get(q).end()
           ? null
           : new MarkerLoss(
-              MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, CandidateOffsets.NONE, false);
+              MarkerCase.HIDDEN_BY_DAMAGE,
+              q,
+              witness,
+              transaction,
+              part,
+              CandidateOffsets.NONE,
+              false);
     }
     long firstCandidate = candidates.ranges().get(0).first();
     if (firstCandidate >= ranges.get(q).end()) {

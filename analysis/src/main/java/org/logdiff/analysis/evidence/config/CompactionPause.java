@@ -43,6 +43,16 @@ public final class CompactionPause {
     return settings;
   }
 
+  /**
+   * Whether a setting only pauses compaction, and so is no value to go back to. Any minimum lag of
+   * 3,000 years or more does that, whoever has set it.
+   */
+  public static boolean isPause(String name, String value) {
+    return name.equals(MIN_LAG)
+        ? value.matches("\\d+") && Double.parseDouble(value) >= PLAIN_MS
+        : isOwn(name, value);
+  }
+
   /** Whether a setting is part of such a pause. */
   public static boolean isOwn(String name, String value) {
     if (!name.equals(MIN_LAG) && !name.equals(MAX_LAG)) {

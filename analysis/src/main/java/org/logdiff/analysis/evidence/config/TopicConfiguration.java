@@ -12,7 +12,6 @@ import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.ConfigSetting;
 import org.logdiff.analysis.evidence.witness.RecordPoint;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
-import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -271,12 +270,14 @@ public final class TopicConfiguration {
     List<ConfigSetting> unpaused =
         ofTopic.stream()
             .filter(
-                change -> !KafkaCommands.isPause(change.name(), change.value().orElse("").strip()))
+                change ->
+                    !CompactionPause.isPause(change.name(), change.value().orElse("").strip()))
             .toList();
     return lastOf(key, unpaused, ConfigSetting.Source.TOPIC, null, key.kafkaName(), AT_THE_END)
         .or(
             () ->
-                described(key).filter(value -> !KafkaCommands.isPause(value.setAs(), value.text())))
+                described(key)
+                    .filter(value -> !CompactionPause.isPause(value.setAs(), value.text())))
         .map(ConfigValue::text);
   }
 

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.evidence.witness;
 
-
 /** What the controller noted of a broker. */
 public record BrokerEvent(int nodeId, Kind kind, RecordPoint at) {
 

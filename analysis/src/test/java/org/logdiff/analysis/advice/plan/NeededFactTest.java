@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
@@ -43,7 +44,7 @@ class NeededFactTest {
     assertEquals(
         List.of(),
         Stream.of(NeededFact.values())
-            .filter(fact -> fact.accepts(NeededFact.Source.ASSUMPTION))
+            .filter(fact -> fact.accepts(FactSource.ASSUMPTION))
             .toList());
   }
 

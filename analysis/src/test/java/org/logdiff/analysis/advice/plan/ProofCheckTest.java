@@ -41,9 +41,12 @@ class ProofCheckTest {
     ActionType abort = ClusterAction.ABORT_TRANSACTION;
     require(abort, 0, open(FindingDetail.Fact.ABANDONED));
     assertRefused(() -> require(abort, 0, open()));
-    assertRefused(() -> require(abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.COMMITTED)));
     assertRefused(
-        () -> require(abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.MAY_BE_COMMITTED)));
+        () -> require(abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.COMMITTED)));
+    assertRefused(
+        () ->
+            require(
+                abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.MAY_BE_COMMITTED)));
   }
 
   @Test

@@ -97,7 +97,8 @@ class RunningBrokersLawTest {
     FindingBuilder finding =
         StatedPartition.ofKey("key", kind, kind == FindingKind.DISPUTED_VALUE ? null : "k" + node);
     if (kind.isOfStart()) {
-      finding.detail(FindingDetail.of(new Hazard(Hazard.Cause.RECOVERY_TRUNCATES, Path.of("0.log"), "")));
+      finding.detail(
+          FindingDetail.of(new Hazard(Hazard.Cause.RECOVERY_TRUNCATES, Path.of("0.log"), "")));
       return new StatedPartition(
           finding, StatedPartition.finding(FindingKind.DAMAGED_BATCH, "k" + node));
     }

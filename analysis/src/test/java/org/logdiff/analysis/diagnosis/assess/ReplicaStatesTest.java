@@ -81,7 +81,8 @@ class ReplicaStatesTest {
     assertStates("CORRECT WRONG", new StatedPartition(loss).logs("0-10 0-20"));
     assertStates(
         "BEHIND WRONG",
-        new StatedPartition(loss.detail(FindingDetail.of(FindingDetail.Fact.BLOCKS_FOLLOWER))).logs("0-10 0-20"));
+        new StatedPartition(loss.detail(FindingDetail.of(FindingDetail.Fact.BLOCKS_FOLLOWER)))
+            .logs("0-10 0-20"));
     assertStates(
         "CORRECT DIVERGED_TAIL",
         new StatedPartition(finding(DIVERGED_TAIL, "k2").at(15)).logs("0-10 0-20"));

@@ -109,7 +109,8 @@ record DecisionRows(Plan plan, RecordDecoder decoder) {
   void writeTables(ScriptText script) throws IOException {
     script.line(
         "SAVES_DISPUTED_VALUES="
-            + partitionsOf(ClusterAction.SAVE_DISPUTED_VALUES).anyMatch(DecisionRows::needsSavedValues));
+            + partitionsOf(ClusterAction.SAVE_DISPUTED_VALUES)
+                .anyMatch(DecisionRows::needsSavedValues));
     script.table("key_partitions", gatedRows());
     script.table("rebuilt_partitions", rebuiltRows());
     script.table(

@@ -154,7 +154,8 @@ public final class PlanScript {
     script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
     script.line(
-        "RESET_CLEANER=" + PosixShell.quoted(CheckpointEntries.resetCleaner(List.of("NAMES")).text()));
+        "RESET_CLEANER="
+            + PosixShell.quoted(CheckpointEntries.resetCleaner(List.of("NAMES")).text()));
     steps.write();
     keyRows.writeTables(script);
     script.identity(

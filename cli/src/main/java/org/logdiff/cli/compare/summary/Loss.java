@@ -232,7 +232,8 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** Whether the replica hides only records that the others have compacted away. */
   public boolean hidesOnlyObsoleteRecords() {
-    return all().allMatch(each -> each.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS));
+    return all()
+        .allMatch(each -> each.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS));
   }
 
   public Present present() {

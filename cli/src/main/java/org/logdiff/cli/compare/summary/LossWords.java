@@ -335,7 +335,8 @@ public final class LossWords {
               + ".");
     }
     boolean fitOthers =
-        isOne() && loss.first().finding().detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS);
+        isOne()
+            && loss.first().finding().detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS);
     return Optional.of(
         "This affects "
             + keyWords

@@ -75,7 +75,8 @@ final class JsonKey {
             .isPresent();
   }
 
-  private static Optional<JsonNode> tree(Function<FieldForm, DecodedField> decoder, FieldForm fields) {
+  private static Optional<JsonNode> tree(
+      Function<FieldForm, DecodedField> decoder, FieldForm fields) {
     return decoder.apply(fields).json().flatMap(JsonKey::tree);
   }
 

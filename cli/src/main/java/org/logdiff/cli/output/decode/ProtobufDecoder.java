@@ -93,7 +93,8 @@ final class ProtobufDecoder {
   }
 
   /** A message without a schema id. */
-  DecodedField plain(String typeName, ByteBuffer payload, FieldForm fields) throws UndecodableException {
+  DecodedField plain(String typeName, ByteBuffer payload, FieldForm fields)
+      throws UndecodableException {
     Optional<Descriptor> type = given.named(typeName);
     return decoded(ProtobufJson.of(type, payload, fields), type, "");
   }

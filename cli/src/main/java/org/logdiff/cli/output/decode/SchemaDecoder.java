@@ -58,7 +58,8 @@ final class SchemaDecoder {
         own.isEmpty() && envelope.id().guid() == null
             ? subjectOfAnotherTopic(entries, request.topic(), isGiven)
             : Optional.empty();
-    DecodedField decoded = known(envelope, own.isEmpty() ? entries : own, foreign, request.fields());
+    DecodedField decoded =
+        known(envelope, own.isEmpty() ? entries : own, foreign, request.fields());
     Optional<Long> number = own.isEmpty() ? envelope.asLong() : Optional.empty();
     if (number.isPresent() && decoded.json().isEmpty()) {
       return DecodedField.NOTHING;

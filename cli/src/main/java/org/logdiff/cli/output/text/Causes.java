@@ -119,7 +119,8 @@ public final class Causes {
     return Stream.concat(
                 causes.stream().limit(1),
                 causes.stream()
-                    .filter(cause -> cause.urgency() == CauseParagraph.Urgency.AFFECTS_CONSUMERS_NOW)
+                    .filter(
+                        cause -> cause.urgency() == CauseParagraph.Urgency.AFFECTS_CONSUMERS_NOW)
                     .limit(1))
             .distinct()
             .map(this::consequenceOf)
@@ -155,7 +156,10 @@ public final class Causes {
     return PlacedFinding.partitions(findings).size() == 1;
   }
 
-  /** The {@link CauseParagraph#gravity} of the gravest error or open question; empty if there is none. */
+  /**
+   * The {@link CauseParagraph#gravity} of the gravest error or open question; empty if there is
+   * none.
+   */
   public OptionalInt gravity() {
     return causes.stream().filter(Causes::isGrave).mapToInt(CauseParagraph::gravity).findFirst();
   }
@@ -653,7 +657,8 @@ public final class Causes {
         .filter(
             cause ->
                 isGrave(cause)
-                    || (!isGrave(causes.get(0)) && cause.urgency() == CauseParagraph.Urgency.WARNING))
+                    || (!isGrave(causes.get(0))
+                        && cause.urgency() == CauseParagraph.Urgency.WARNING))
         .flatMap(cause -> cause.findings().stream())
         .map(placed -> placed.finding().kind().id())
         .distinct()

@@ -108,7 +108,8 @@ public final class KeyLine {
     return decodeWithHeaders(evidence, topic, List.of());
   }
 
-  private DecodedField decodeWithHeaders(KeyEvidence key, String topic, List<RecordHeader> headers) {
+  private DecodedField decodeWithHeaders(
+      KeyEvidence key, String topic, List<RecordHeader> headers) {
     return key.decoded() == null && disclosure.shows(key.bytes())
         ? disclosure.decoder().decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
         : DecodedField.NOTHING;

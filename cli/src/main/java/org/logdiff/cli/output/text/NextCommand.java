@@ -17,7 +17,9 @@ record NextCommand(String tip, Command command) {
   /** Empty if no other command knows more. */
   static Optional<NextCommand> after(PlacedFinding gravest) {
     List<String> partition =
-        gravest.partition() == null ? List.of() : List.of("-p " + PosixShell.word(gravest.partition()));
+        gravest.partition() == null
+            ? List.of()
+            : List.of("-p " + PosixShell.word(gravest.partition()));
     return Optional.ofNullable(
         switch (KindTable.of(gravest.finding()).followUp()) {
           case KEYS -> of(KEYS + "This traces one:", "key KEY", List.of());

@@ -335,7 +335,11 @@ class TextRendererTest {
   void asciiOnlyWhereUnicodeIsNotUnderstood() throws IOException {
     StringBuilder text = new StringBuilder();
     new TextRenderer(
-            new Paint(false), new Printable(false), KeyDisclosure.of(true), TextLength.VERBOSE, false)
+            new Paint(false),
+            new Printable(false),
+            KeyDisclosure.of(true),
+            TextLength.VERBOSE,
+            false)
         .render(
             Comparison.resultOf(
                 Reports.of(
@@ -364,7 +368,8 @@ class TextRendererTest {
   private static String render(ComparisonReport report, Paint paint, boolean showKeys)
       throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextRenderer(paint, new Printable(true), KeyDisclosure.of(showKeys), TextLength.VERBOSE, false)
+    new TextRenderer(
+            paint, new Printable(true), KeyDisclosure.of(showKeys), TextLength.VERBOSE, false)
         .render(Comparison.resultOf(report), text);
     String plain = text.toString().replaceAll("\u001b\\[[0-9;]*m", "");
     plain

@@ -88,7 +88,8 @@ class RecordDecoderTest {
     return decode(decoder, record, part, Serialized.bytes(part(record, part)));
   }
 
-  private static DecodedField decode(RecordDecoder decoder, JsonNode record, Part part, byte[] data) {
+  private static DecodedField decode(
+      RecordDecoder decoder, JsonNode record, Part part, byte[] data) {
     return decoder.decode(
         part,
         record.get("topic").asText(),
@@ -156,7 +157,8 @@ class RecordDecoderTest {
     assertEquals(json, decode(decoder(files), payment, Part.VALUE).json());
     Files.move(file, files.resolve("13-payment.proto"));
     assertEquals(
-        DecodedField.of(DecodedField.Format.PROTOBUF, json.get(), "Protobuf shop.Payment, schema id 13")
+        DecodedField.of(
+                DecodedField.Format.PROTOBUF, json.get(), "Protobuf shop.Payment, schema id 13")
             .ofType(Optional.of("shop.Payment")),
         decode(decoder(files), payment, Part.VALUE));
     Files.delete(files.resolve("money.proto"));
@@ -278,7 +280,8 @@ class RecordDecoderTest {
                 \\"name\\":\\"R\\",\\"type\\":\\"record\\"}", "references": null, "subject": "foo-value", "version": 1}
                 """)));
     assertEquals(
-        DecodedField.of(DecodedField.Format.AVRO, "{\"a\":1}", "Avro, schema id 1").ofType(Optional.of("R")),
+        DecodedField.of(DecodedField.Format.AVRO, "{\"a\":1}", "Avro, schema id 1")
+            .ofType(Optional.of("R")),
         decode(decoder(), "00 00000001 02"));
   }
 
@@ -490,7 +493,8 @@ class RecordDecoderTest {
     Files.writeString(files.resolve("notes.txt"), "");
     JsonNode order = Serialized.records("orders").get(0);
     assertEquals(
-        DecodedField.of(DecodedField.Format.AVRO, order.at("/value/json").asText(), "Avro, schema id 4")
+        DecodedField.of(
+                DecodedField.Format.AVRO, order.at("/value/json").asText(), "Avro, schema id 4")
             .ofType(Optional.of("shop.Order")),
         decode(decoder(files), order, Part.VALUE));
     assertTrue(

@@ -28,7 +28,9 @@ class TimeoutsTest {
   void theHeadlineSaysThatABlockedCoordinatorEndsNothing() {
     ShortIsr isr = new ShortIsr(0, List.of(1), List.of(2), 2, null);
     for (FindingDetail blocked :
-        List.of(FindingDetail.NONE.withShortIsrs(List.of(isr)), FindingDetail.of(Fact.COORDINATOR_MAY_BE_DOWN))) {
+        List.of(
+            FindingDetail.NONE.withShortIsrs(List.of(isr)),
+            FindingDetail.of(Fact.COORDINATOR_MAY_BE_DOWN))) {
       assertTrue(
           headline(blocked).endsWith("can neither commit nor abort until its brokers are back."));
     }
@@ -68,7 +70,8 @@ class TimeoutsTest {
   }
 
   private static String headline(FindingDetail detail, boolean hasPassed) {
-    Finding finding = finding(detail.withTimeout(new FindingDetail.Timeout(7, 60_000, 3, hasPassed)));
+    Finding finding =
+        finding(detail.withTimeout(new FindingDetail.Timeout(7, 60_000, 3, hasPassed)));
     return Timeouts.ofFindings(PlacedFinding.of("foo-0", List.of(finding), null));
   }
 

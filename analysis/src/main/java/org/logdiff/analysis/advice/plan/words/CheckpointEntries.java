@@ -43,7 +43,9 @@ public final class CheckpointEntries {
   private static Command remove(String file, List<String> partitions) {
     return Command.changing("(cd " + HostCommands.LOG_DIR + " &&", "set --")
         .andListing(
-            partitions.stream().map(PosixShell::word).toList(), List.of(partitions), List.of("$(LIST)"))
+            partitions.stream().map(PosixShell::word).toList(),
+            List.of(partitions),
+            List.of("$(LIST)"))
         .and("&&", "f=" + file + " &&", "if [ -s $f ]; then", "kept=$(awk")
         .and("'NR>2 && !index(p, \" \"$1\"-\"$2\" \")'", "p=\" $* \" $f) &&")
         .and("cp -p $f $f.new &&", "printf %s \"$kept\" |")

@@ -159,7 +159,10 @@ record ContradictionWords(Subject subject) {
                 PosixShell.word(partition.topic() + "," + partition.partition() + "," + offset)));
     return Command.of("printf '%s\\n'")
         .and(entries)
-        .and("| group=" + PosixShell.word(group + " "), "awk -F,", PosixShell.quoted(WITHOUT_CURRENT))
+        .and(
+            "| group=" + PosixShell.word(group + " "),
+            "awk -F,",
+            PosixShell.quoted(WITHOUT_CURRENT))
         .and("groups.txt - >offsets.csv &&", "{ [ ! -s offsets.csv ] ||")
         .and(CONSUMER_GROUPS.parts())
         .and("--reset-offsets --execute", "--from-file offsets.csv")

@@ -118,7 +118,8 @@ final class DeletedTopicWords {
                             .collect(Collectors.joining(","))
                     : "--partitions \"${PARTITIONS:?}\"");
     for (Map.Entry<String, String> setting : settings.entrySet()) {
-      command = command.and("--config " + PosixShell.word(setting.getKey() + "=" + setting.getValue()));
+      command =
+          command.and("--config " + PosixShell.word(setting.getKey() + "=" + setting.getValue()));
     }
     return new AdviceBuilder("Create " + topic + " again")
         .checkAndStart(

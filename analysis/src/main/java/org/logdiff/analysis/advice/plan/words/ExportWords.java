@@ -74,7 +74,8 @@ final class ExportWords {
   }
 
   private static Command moveDeleted(String partition) {
-    return Command.changing("(cd " + HostCommands.LOG_DIR + "/" + PosixShell.word(partition) + " &&")
+    return Command.changing(
+            "(cd " + HostCommands.LOG_DIR + "/" + PosixShell.word(partition) + " &&")
         .and("old=" + HostCommands.newFolder(partition) + " &&")
         .and(
             "find . -maxdepth 1 -name '*.deleted'",

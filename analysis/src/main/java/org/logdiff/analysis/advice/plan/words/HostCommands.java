@@ -127,7 +127,8 @@ final class HostCommands {
    */
   static Command undelete(String partition, List<String> logs) {
     return CheckpointEntries.resetCleaner(List.of(partition))
-        .then(Command.of("(cd " + LOG_DIR + "/" + PosixShell.word(partition) + " &&", "for file in"))
+        .then(
+            Command.of("(cd " + LOG_DIR + "/" + PosixShell.word(partition) + " &&", "for file in"))
         .and(
             logs.stream()
                 .map(log -> log.substring(log.lastIndexOf('/') + 1).replace(".log.", ".*."))
@@ -180,7 +181,8 @@ final class HostCommands {
   /** Several partitions may be spread over brokers and log dirs. It fails if none is here. */
   private static Command ofThoseHere(String program, List<String> files, String folder) {
     return Command.of("(cd " + LOG_DIR + " &&", "set -- && for name in")
-        .andListing(files.stream().map(PosixShell::path).toList(), List.of(files), List.of("$(LIST)"))
+        .andListing(
+            files.stream().map(PosixShell::path).toList(), List.of(files), List.of("$(LIST)"))
         .and("; do")
         .and("[ ! -e \"$name\" ] || set -- \"$@\" \"$name\"; done &&")
         .and(program + " \"$@\"")

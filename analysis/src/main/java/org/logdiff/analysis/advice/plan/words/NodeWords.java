@@ -33,7 +33,8 @@ record NodeWords(Subject subject) {
   Advice restoreMetaProperties() {
     boolean areOfSeveralNodes =
         subject.findings().stream()
-            .anyMatch(finding -> finding.detail().has(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES));
+            .anyMatch(
+                finding -> finding.detail().has(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES));
     return subject
         .stopped(
             areOfSeveralNodes

@@ -48,7 +48,8 @@ record NoteWords(Subject subject) {
           new AdviceBuilder(
                   (subject.findings().stream()
                               .allMatch(
-                                  each -> each.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY))
+                                  each ->
+                                      each.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY))
                           ? "If the brokers are down, start none yet:"
                           : "Before any broker starts,")
                       + " run logdiff start on all log dirs and follow its plan; then compare again")
@@ -165,7 +166,10 @@ record NoteWords(Subject subject) {
                       .map(
                           name ->
                               Command.of(
-                                  "logdiff txns", Command.DIRS, "-p " + PosixShell.word(name), "--open"))
+                                  "logdiff txns",
+                                  Command.DIRS,
+                                  "-p " + PosixShell.word(name),
+                                  "--open"))
                       .toList())
               .build();
       case CHECK_DISK ->

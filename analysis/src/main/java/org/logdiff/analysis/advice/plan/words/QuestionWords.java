@@ -206,7 +206,8 @@ public final class QuestionWords {
     // After "--" every argument is a directory.
     int end = parts.contains("--") ? parts.indexOf("--") : parts.size();
     parts.addAll(
-        end, Stream.concat(known.stated().stream().map(PosixShell::word), Stream.of(options)).toList());
+        end,
+        Stream.concat(known.stated().stream().map(PosixShell::word), Stream.of(options)).toList());
     return new Command(parts);
   }
 }

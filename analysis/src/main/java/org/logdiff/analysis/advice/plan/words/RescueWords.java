@@ -259,7 +259,9 @@ public final class RescueWords {
         .and("mv " + directory + " \"$old\" &&", "mv \"$new\" " + directory + " &&", "sync ||")
         .and("if test -z \"$old\" ||", "test " + files, "= \"$before\"; then", "rm -rf \"$new\";")
         .and("echo " + PosixShell.quoted(name + " is NOT replaced") + "; false; else")
-        .and("echo " + PosixShell.quoted(name + " is PARTLY replaced."), "'Do not start the broker.'")
+        .and(
+            "echo " + PosixShell.quoted(name + " is PARTLY replaced."),
+            "'Do not start the broker.'")
         .and("\"The old directory is whole in $old.\"", "'Put that back in place of'")
         .and(PosixShell.quoted(name + ","), "'and run this command again.';", "false; fi)");
   }

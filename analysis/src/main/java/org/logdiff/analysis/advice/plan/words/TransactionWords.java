@@ -282,7 +282,8 @@ record TransactionWords(Subject subject) {
             subject.directories().stream()
                 .map(
                     name ->
-                        Command.of("logdiff txns", Command.ALL_BROKERS, "-p " + PosixShell.word(name)))
+                        Command.of(
+                            "logdiff txns", Command.ALL_BROKERS, "-p " + PosixShell.word(name)))
                 .toList())
         .build();
   }

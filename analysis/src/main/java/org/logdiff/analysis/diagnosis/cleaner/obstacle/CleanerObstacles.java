@@ -19,11 +19,11 @@ import org.logdiff.analysis.diagnosis.cleaner.LogState;
 import org.logdiff.analysis.diagnosis.cleaner.PassResult;
 import org.logdiff.analysis.diagnosis.cleaner.ProducerStates;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
+import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.replica.Replica;
-import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
@@ -384,7 +384,7 @@ public final class CleanerObstacles {
     ConfigValue lag = config.value(ConfigKey.MIN_COMPACTION_LAG_MS);
     LogSegment young = log.segments().get(replica.segmentOf(range.stopOffset()));
     long youngMs = ageMs(young);
-    boolean isPaused = KafkaCommands.isPause(lag.key().kafkaName(), lag.text());
+    boolean isPaused = CompactionPause.isPause(lag.key().kafkaName(), lag.text());
     OptionalLong untilMs = isPaused ? OptionalLong.empty() : Figures.after(youngMs, lag.asLong());
     return new Obstacle(
             Kind.COMPACTION_LAG,

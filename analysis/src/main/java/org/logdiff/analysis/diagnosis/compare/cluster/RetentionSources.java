@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.plan.NeededFact.Source;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention.Period;
@@ -105,17 +105,17 @@ final class RetentionSources {
     ConfigValue present = configuration.last(Optional.empty()).value(DELETE_RETENTION_MS);
     long untilMs = topic.knownSinceMs();
     List<Period> periods = new ArrayList<>();
-    Source source = Source.ASSUMPTION;
+    FactSource source = FactSource.ASSUMPTION;
     if (configuration.statedForTopic(DELETE_RETENTION_MS).isPresent()) {
-      source = Source.OPERATOR;
+      source = FactSource.OPERATOR;
     } else if (topic.beginsWithStart(brokers, LONGEST_RESTART_MS)) {
-      periods.add(new Period(EVER, untilMs, present.asLong(), Source.PRESENT_SETTING));
+      periods.add(new Period(EVER, untilMs, present.asLong(), FactSource.PRESENT_SETTING));
       untilMs -= LONGEST_RESTART_MS;
     } else if (topic.isEmpty()
         && !brokers.isEmpty()
         && recordedSinceMs == FOR_EVER
         && configuration.areOwnSettingsKnown()) {
-      source = Source.PRESENT_SETTING; // on ZooKeeper, only a change of the topic is logged
+      source = FactSource.PRESENT_SETTING; // on ZooKeeper, only a change of the topic is logged
     }
     periods.add(new Period(EVER, untilMs, present.asLong(), source));
     periods.addAll(within(ofBrokers, EVER, untilMs));
@@ -133,13 +133,13 @@ final class RetentionSources {
         long untilMs = i + 1 == values.size() ? FOR_EVER : values.get(i + 1).fromMs();
         List<Period> inForce =
             value.setting().isPresent()
-                ? List.of(new Period(EVER, FOR_EVER, value.asLong(), Source.EVIDENCE))
+                ? List.of(new Period(EVER, FOR_EVER, value.asLong(), FactSource.EVIDENCE))
                 : ofBroker(node);
         for (Period each : inForce) {
           // Brokers apply a setting before any later ISR change of the same metadata log. So only a
           // value that is known gets the margin for a slow broker.
           long delayMs =
-              untilMs == FOR_EVER || each.source() == Source.ASSUMPTION
+              untilMs == FOR_EVER || each.source() == FactSource.ASSUMPTION
                   ? 0
                   : LoggedRetention.MOST_DELAY_MS;
           periods.addAll(within(List.of(each), fromMs, untilMs + delayMs));
@@ -161,7 +161,7 @@ final class RetentionSources {
             lines
                 .of(-1)
                 .lowestMs()
-                .ifPresent(ms -> periods.add(new Period(EVER, FOR_EVER, ms, Source.EVIDENCE))));
+                .ifPresent(ms -> periods.add(new Period(EVER, FOR_EVER, ms, FactSource.EVIDENCE))));
     Optional<ConfigValue> stated =
         configuration
             .statedForBrokers(DELETE_RETENTION_MS)
@@ -175,10 +175,12 @@ final class RetentionSources {
             .min(Long::compare)
             .orElseGet(
                 () -> configuration.at(Optional.of(node), EVER).longValue(DELETE_RETENTION_MS));
-    Source source =
+    FactSource source =
         stated.isPresent()
-            ? Source.OPERATOR
-            : given.isPresent() || own.isPresent() ? Source.PRESENT_SETTING : Source.ASSUMPTION;
+            ? FactSource.OPERATOR
+            : given.isPresent() || own.isPresent()
+                ? FactSource.PRESENT_SETTING
+                : FactSource.ASSUMPTION;
     periods.add(
         new Period(
             EVER, own.map(LoggedRetention::knownSinceMs).orElse(FOR_EVER), lowestMs, source));
@@ -199,13 +201,13 @@ final class RetentionSources {
                     each.fromMs(),
                     each.untilMs(),
                     stated.map(ConfigValue::asLong).orElse(likelyMs),
-                    stated.isPresent() ? Source.OPERATOR : Source.ASSUMPTION))
+                    stated.isPresent() ? FactSource.OPERATOR : FactSource.ASSUMPTION))
         .toList();
   }
 
   private static Period logged(LoggedRetention.Period period) {
     return new Period(
-        period.fromMs(), period.untilMs(), period.valueMs().orElseThrow(), Source.EVIDENCE);
+        period.fromMs(), period.untilMs(), period.valueMs().orElseThrow(), FactSource.EVIDENCE);
   }
 
   private static List<Period> within(List<Period> periods, long fromMs, long untilMs) {

@@ -166,7 +166,8 @@ public final class LostEnds {
         : place(loss.replica(), loss.part(), withoutTombstones(loss.candidates(), tombstones));
   }
 
-  private MarkerPlace place(int r, TransactionPart part, CandidateOffsets candidates) throws IOException {
+  private MarkerPlace place(int r, TransactionPart part, CandidateOffsets candidates)
+      throws IOException {
     return MarkerPlace.find(
         context.replicas(),
         r,
@@ -176,7 +177,8 @@ public final class LostEnds {
         isPlaceContested(r, part));
   }
 
-  private static CandidateOffsets withoutTombstones(CandidateOffsets candidates, OffsetRanges tombstones) {
+  private static CandidateOffsets withoutTombstones(
+      CandidateOffsets candidates, OffsetRanges tombstones) {
     if (tombstones.isEmpty()
         || candidates.isCut()
         || candidates.ranges().stream()

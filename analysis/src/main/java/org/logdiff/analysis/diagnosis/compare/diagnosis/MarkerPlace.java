@@ -151,7 +151,10 @@ public record MarkerPlace(
    * candidate wrong more often than right.
    */
   public static boolean isProbablyAt(
-      long offset, CandidateOffsets candidates, CoordinatorWord.Decision decision, List<Replica> replicas)
+      long offset,
+      CandidateOffsets candidates,
+      CoordinatorWord.Decision decision,
+      List<Replica> replicas)
       throws IOException {
     if (!candidates.beginsWithSingle(offset) || decision.decidedMs().isEmpty()) {
       return false;
@@ -176,7 +179,8 @@ public record MarkerPlace(
 
   /** At an empty control batch, or at a marker, which is taken for the transaction's own. */
   static MarkerPlace at(long offset, String why) {
-    CandidateOffsets candidates = new CandidateOffsets(List.of(new OffsetRange(offset, offset)), false);
+    CandidateOffsets candidates =
+        new CandidateOffsets(List.of(new OffsetRange(offset, offset)), false);
     return new MarkerPlace(
         candidates,
         candidates,

@@ -136,7 +136,8 @@ public record TombstonePlace(
         && replicaEnd >= end) {
       long firstOffset = logged.stream().mapToLong(LoggedAbsence::firstOffset).min().orElseThrow();
       long endOffset = logged.stream().mapToLong(LoggedAbsence::endOffset).max().orElseThrow();
-      CandidateOffsets narrowed = gaps.within(Math.max(from, firstOffset), Math.min(end, endOffset) - 1);
+      CandidateOffsets narrowed =
+          gaps.within(Math.max(from, firstOffset), Math.min(end, endOffset) - 1);
       if (!narrowed.isEmpty() && !narrowed.equals(all)) {
         all = narrowed;
         from = Math.max(from, firstOffset);

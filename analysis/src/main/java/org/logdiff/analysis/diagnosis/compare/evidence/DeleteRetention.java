@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
-import org.logdiff.analysis.advice.plan.NeededFact;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 
 /**
  * The values that a topic's {@code delete.retention.ms} had over time, on any broker with a
@@ -36,11 +36,10 @@ public final class DeleteRetention {
    *
    * @param node the broker that went by it, or {@link #ANY_NODE}
    */
-  public record Period(
-      long fromMs, long untilMs, long valueMs, NeededFact.Source source, int node) {
+  public record Period(long fromMs, long untilMs, long valueMs, FactSource source, int node) {
     private static final int ANY_NODE = -1;
 
-    public Period(long fromMs, long untilMs, long valueMs, NeededFact.Source source) {
+    public Period(long fromMs, long untilMs, long valueMs, FactSource source) {
       this(fromMs, untilMs, valueMs, source, ANY_NODE);
     }
 
@@ -49,15 +48,14 @@ public final class DeleteRetention {
     }
 
     boolean isCertain() {
-      return NeededFact.OUTAGE_WAS_HARMLESS.accepts(source);
+      return source.provesThePast();
     }
 
     long restartMs(long byHorizonsMs) {
       return isCertain()
           ? valueMs
           : Math.min(
-              source == NeededFact.Source.PRESENT_SETTING ? valueMs : byHorizonsMs,
-              LONGEST_RESTART_MS);
+              source == FactSource.PRESENT_SETTING ? valueMs : byHorizonsMs, LONGEST_RESTART_MS);
     }
   }
 
@@ -132,7 +130,7 @@ public final class DeleteRetention {
   }
 
   /** Whether a value from this source may be needed to rule an absence out. */
-  public boolean rulesOutBy(NeededFact.Source source, ClusterWord.Absence absence) {
+  public boolean rulesOutBy(FactSource source, ClusterWord.Absence absence) {
     return periods.stream()
         .anyMatch(
             each ->

@@ -119,7 +119,9 @@ record AlteredRecords(PartitionContext context) {
                 .map(any -> "the replicas that agree have not copied the damage from each other")
                 .stream()
                 .toList())
-        .detail(FindingDetail.of(FindingDetail.Fact.SURVIVES_TRUNCATION, FindingDetail.Fact.RECORD_IS_ALTERED))
+        .detail(
+            FindingDetail.of(
+                FindingDetail.Fact.SURVIVES_TRUNCATION, FindingDetail.Fact.RECORD_IS_ALTERED))
         .reasoning(
             List.of(
                 new Step(

@@ -13,7 +13,8 @@ final class CutCandidates {
    *
    * @param what was at one of them
    */
-  static void note(List<NotExamined> notes, CandidateOffsets candidates, String replica, String what) {
+  static void note(
+      List<NotExamined> notes, CandidateOffsets candidates, String replica, String what) {
     if (candidates.isCut()) {
       notes.add(
           new NotExamined(

@@ -300,7 +300,8 @@ public final class KeyFindings {
 
   private static FindingDetail detail(KeyEvaluation key, KeyJudgement judgement) {
     return FindingDetail.NONE.with(
-        FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION, hasUndecidedValueAbove(key, judgement.offset()));
+        FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION,
+        hasUndecidedValueAbove(key, judgement.offset()));
   }
 
   /** Once its transaction turns out committed, such a value is the key's good one. */

@@ -46,7 +46,8 @@ final class LeaderChangeAssumptions {
   Finding addedTo(Finding finding) {
     return isNeeded && finding.replica() != null && KindTable.of(finding).isLoss()
         ? finding
-            .withDetail(finding.detail().with(FindingDetail.Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, true))
+            .withDetail(
+                finding.detail().with(FindingDetail.Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, true))
             .withAssumption(NO_MARKER_WAS_LOST)
         : finding;
   }

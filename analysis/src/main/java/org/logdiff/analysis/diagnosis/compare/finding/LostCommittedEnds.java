@@ -29,7 +29,9 @@ public record LostCommittedEnds(
     return findings.stream()
         .map(each -> each.kind() == FindingKind.TORN_TAIL ? marked(each) : each)
         .filter(
-            each -> !each.detail().has(FindingDetail.Fact.LOST_COMMITTED_END) || told.add(each.summary()))
+            each ->
+                !each.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)
+                    || told.add(each.summary()))
         .toList();
   }
 

@@ -216,7 +216,8 @@ public final class MarkerFindings {
         .build();
   }
 
-  private FindingDetail detail(FindingKind kind, TransactionPart part, int replica, MarkerPlace place) {
+  private FindingDetail detail(
+      FindingKind kind, TransactionPart part, int replica, MarkerPlace place) {
     ProducerEvent.Kind own = transactions.ownOutcome(replica, part).orElse(null);
     boolean isNeeded = KindMeaning.of(kind).isOfReplicaBehind();
     boolean isAborted =

@@ -196,8 +196,12 @@ public final class MissingBeginnings {
             FindingDetail.NONE
                 .with(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED, mayLackFiles)
                 .with(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
-                .with(FindingDetail.Fact.RETENTION_MAY_BE_RAISED, gap.proof() == Proof.WITHOUT_HISTORY)
-                .with(FindingDetail.Fact.REFUSES_DELETE_RECORDS, gap.retention().refusesDeleteRecords()))
+                .with(
+                    FindingDetail.Fact.RETENTION_MAY_BE_RAISED,
+                    gap.proof() == Proof.WITHOUT_HISTORY)
+                .with(
+                    FindingDetail.Fact.REFUSES_DELETE_RECORDS,
+                    gap.retention().refusesDeleteRecords()))
         .exhibits(
             new Exhibits()
                 .batch(

@@ -168,7 +168,8 @@ public record OpenOnAll(
                         : ClockSkew.WITHIN_MARGIN))
             .effects(effects(outlook.isStuck() ? "is stuck at " : "is held at ", offset))
             .exhibits(answer.exhibits())
-            .detail(outlook.detail(false, true).with(FindingDetail.Fact.PASSED_BY_CLEANER, isPassed))
+            .detail(
+                outlook.detail(false, true).with(FindingDetail.Fact.PASSED_BY_CLEANER, isPassed))
             .build());
   }
 

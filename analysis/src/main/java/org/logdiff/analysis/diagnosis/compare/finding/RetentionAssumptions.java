@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.stream.Stream;
-import org.logdiff.analysis.advice.plan.NeededFact.Source;
+import org.logdiff.analysis.diagnosis.assess.FactSource;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -19,7 +19,7 @@ final class RetentionAssumptions {
         context.replicas().stream()
             .flatMap(replica -> replica.nodeId().stream())
             .flatMap(node -> context.cluster().absences(node).stream())
-            .anyMatch(absence -> retention.rulesOutBy(Source.OPERATOR, absence));
+            .anyMatch(absence -> retention.rulesOutBy(FactSource.OPERATOR, absence));
   }
 
   Finding addedTo(Finding finding) {

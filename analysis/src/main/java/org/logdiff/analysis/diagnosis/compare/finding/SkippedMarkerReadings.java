@@ -48,7 +48,8 @@ record SkippedMarkerReadings(PartitionEvidence evidence) {
     readings.addAll(others);
     Finding withOthers = finding.with(readings);
     return mayBeRight
-        ? withOthers.withDetail(finding.detail().without(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE))
+        ? withOthers.withDetail(
+            finding.detail().without(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE))
         : withOthers;
   }
 

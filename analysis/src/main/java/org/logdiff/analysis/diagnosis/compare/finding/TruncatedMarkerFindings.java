@@ -107,7 +107,8 @@ record TruncatedMarkerFindings(
         .effects(List.of(MarkerEffects.pinned(context, r)))
         .exhibits(exhibits.toList())
         .readings(Boolean.FALSE.equals(loss.isCommit()) ? List.of() : readings(kind, others))
-        .detail(FindingDetail.NONE.with(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE, loss.isProven()))
+        .detail(
+            FindingDetail.NONE.with(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE, loss.isProven()))
         .build();
   }
 

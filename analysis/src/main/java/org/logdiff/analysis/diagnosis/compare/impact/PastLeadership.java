@@ -106,7 +106,8 @@ final class PastLeadership {
         finding.detail().has(FindingDetail.Fact.MAY_BE_COPIED)
             || (finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW);
     return lastLedMs > wrongFromMs
-            || (lastLedMs > Long.MIN_VALUE && finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE))
+            || (lastLedMs > Long.MIN_VALUE
+                && finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE))
             || isPastHidden
             || isCopied
         ? Leadership.MAY_HAVE_LED

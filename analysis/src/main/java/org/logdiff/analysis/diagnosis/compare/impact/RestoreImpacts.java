@@ -161,7 +161,8 @@ final class RestoreImpacts {
         return seen.isCommitted() ? null : Fault.ABORTED_SERVED;
       }
       if (seen.kind() == Effect.Kind.DATA_HIDDEN && seen.isCommitted() != null) {
-        return seen.isCommitted() && !finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
+        return seen.isCommitted()
+                && !finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
             ? Fault.COMMITTED_MISSING
             : null;
       }

@@ -28,7 +28,8 @@ final class SchemaRegistryTopic {
   private SchemaRegistryTopic() {}
 
   /** Empty if it is another topic, or if the replica has lost nothing but markers. */
-  static Optional<Impact> impactOf(ReplicaLoss loss, String topic, Replica replica) throws IOException {
+  static Optional<Impact> impactOf(ReplicaLoss loss, String topic, Replica replica)
+      throws IOException {
     boolean lacksTombstones =
         has(loss, FindingKind.LOST_TOMBSTONE)
             || has(loss, FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP);

@@ -61,7 +61,8 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
   /**
    * @param startOffset where the broker takes the transaction to begin
    */
-  private Finding finding(LostOnAll loss, long startOffset, FindingDetail detail) throws IOException {
+  private Finding finding(LostOnAll loss, long startOffset, FindingDetail detail)
+      throws IOException {
     FindingKind kind =
         loss.isHarmless()
             ? FindingKind.HARMLESS_MARKER_LOSS

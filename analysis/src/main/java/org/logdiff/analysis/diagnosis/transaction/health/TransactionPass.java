@@ -277,7 +277,8 @@ public final class TransactionPass {
     }
   }
 
-  private void end(RunningTransaction ended, OpenData.Marker marker, boolean isCommit, HealthTally own) {
+  private void end(
+      RunningTransaction ended, OpenData.Marker marker, boolean isCommit, HealthTally own) {
     long markerMs = marker.timestampMs();
     long beganMs = beganMs(ended, markerMs);
     if (ended.gapsBefore == gaps) {

@@ -17,7 +17,10 @@ import org.logdiff.analysis.report.LifeEvent;
  * @param sentence says no more than the evidence that is left
  */
 record LossCause(
-    LifeEvent event, String sentence, List<Exhibit> exhibits, List<FindingDetail.Citation> citations) {
+    LifeEvent event,
+    String sentence,
+    List<Exhibit> exhibits,
+    List<FindingDetail.Citation> citations) {
 
   /**
    * @param completedMs when the coordinator completed the transaction; null if unknown

@@ -9,8 +9,7 @@ import java.util.OptionalInt;
  *
  * @param statePartitions how many partitions {@code __transaction_state} has
  */
-public record OtherBrokers(
-    List<Path> logDirs, OptionalInt statePartitions, OpenOnBrokers running) {
+public record OtherBrokers(List<Path> logDirs, OptionalInt statePartitions, OpenOnBrokers running) {
   public static final OtherBrokers NONE =
       new OtherBrokers(List.of(), OptionalInt.empty(), OpenOnBrokers.NONE);
 }

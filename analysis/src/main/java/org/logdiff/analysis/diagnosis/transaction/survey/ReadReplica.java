@@ -107,7 +107,8 @@ record ReadReplica(
   }
 
   /** Only a reason to compare: the comparison knows what excuses a missing entry. */
-  private static boolean lacksIndexEntry(Replica replica, TransactionPassResult facts) throws IOException {
+  private static boolean lacksIndexEntry(Replica replica, TransactionPassResult facts)
+      throws IOException {
     Set<Long> markers = new HashSet<>();
     facts.aborted().forEach(each -> markers.add(each.marker().offset()));
     Optional<PartitionDirectory> listing =
@@ -126,7 +127,8 @@ record ReadReplica(
 
   /** A replica may have missed the marker in a gap, whatever a longer log has later. */
   private static Set<Long> endedAhead(
-      Replica replica, TransactionPassResult facts, Supplier<PartitionImage> partition) throws IOException {
+      Replica replica, TransactionPassResult facts, Supplier<PartitionImage> partition)
+      throws IOException {
     Set<Long> open =
         facts.open().stream()
             .filter(data -> !Outlooks.hadMarker(data))

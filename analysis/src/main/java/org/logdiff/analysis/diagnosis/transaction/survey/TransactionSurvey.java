@@ -303,7 +303,10 @@ public final class TransactionSurvey {
 
     if (replica.facts().ofPartition() != null && !request.filter().aborted()) {
       byTopic.merge(job.partition.topic(), replica.facts().ofPartition(), HealthTally::add);
-      replica.facts().byProducer().forEach((id, own) -> byProducer.merge(id, own, HealthTally::add));
+      replica
+          .facts()
+          .byProducer()
+          .forEach((id, own) -> byProducer.merge(id, own, HealthTally::add));
     }
   }
 
@@ -384,7 +387,11 @@ public final class TransactionSurvey {
                 new SurveyReport.OfProducer(
                     digest.transactionalId(ids.get(0)),
                     ids,
-                    ids.stream().map(byProducer::get).reduce(HealthTally::add).orElseThrow().figures()))
+                    ids.stream()
+                        .map(byProducer::get)
+                        .reduce(HealthTally::add)
+                        .orElseThrow()
+                        .figures()))
         .sorted(MOST_HOLDING_FIRST)
         .toList();
   }

@@ -235,7 +235,8 @@ public final class Intake {
     return List.of();
   }
 
-  private static GivenEntry entryOf(EvidenceView view, Path path, Path shown, List<BrokerDirectory> found) {
+  private static GivenEntry entryOf(
+      EvidenceView view, Path path, Path shown, List<BrokerDirectory> found) {
     String what =
         found.size() == 1
                 && (found.get(0).path().equals(path)

@@ -100,7 +100,8 @@ public final class PlaceFinder {
         fruitful.add(entry.name());
       }
       for (BrokerDirectory found : below) {
-        boolean isHere = found.kind() == BrokerDirectory.Kind.PARTITION && found.path().equals(entry.path());
+        boolean isHere =
+            found.kind() == BrokerDirectory.Kind.PARTITION && found.path().equals(entry.path());
         (isHere ? partitions : further).add(found);
       }
     }

@@ -82,7 +82,10 @@ final class BrokerReader {
   }
 
   private void read(
-      String name, Path path, List<GivenBroker.OwnLogDir> logDirs, List<GivenBroker.OwnPartition> partitions)
+      String name,
+      Path path,
+      List<GivenBroker.OwnLogDir> logDirs,
+      List<GivenBroker.OwnPartition> partitions)
       throws IOException {
     DirectoryEntry entry = view.describe(path);
     if (entry == null) {

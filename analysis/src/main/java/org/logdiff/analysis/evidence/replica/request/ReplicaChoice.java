@@ -168,7 +168,9 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
   }
 
   private static Optional<TopicPartition> only(
-      GivenBroker broker, TreeMap<TopicPartition, List<ReplicaSource>> held, List<String> failures) {
+      GivenBroker broker,
+      TreeMap<TopicPartition, List<ReplicaSource>> held,
+      List<String> failures) {
     List<TopicPartition> candidates = candidates(broker, held);
     if (candidates.size() == 1) {
       return Optional.of(candidates.get(0));

@@ -40,7 +40,8 @@ import org.logdiff.format.privacy.Shown;
 public final class RequestResolver {
   /** Whatever the order in which they were given, so that the answer is the same. */
   private static final Comparator<GivenBroker> BY_NODE_ID =
-      Comparator.comparing(GivenBroker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
+      Comparator.comparing(
+              GivenBroker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
           .thenComparing(GivenBroker::name);
 
   private final EvidenceView view;

@@ -33,6 +33,7 @@ public record ResolverScope(
 
   /** Of all that belongs to no part. */
   public static ResolverScope rest(Set<TopicPartition> elsewhere, boolean hasOtherResults) {
-    return new ResolverScope(partition -> !elsewhere.contains(partition), true, elsewhere, hasOtherResults);
+    return new ResolverScope(
+        partition -> !elsewhere.contains(partition), true, elsewhere, hasOtherResults);
   }
 }

@@ -83,7 +83,8 @@ final class ChunkPlan {
     return replicas.stream().mapToLong(r -> r.segments().get(0).baseOffset()).min().orElse(0);
   }
 
-  private void cutNear(Segment segment, long position, List<Long> offsets, List<List<LogPosition>> cuts)
+  private void cutNear(
+      Segment segment, long position, List<Long> offsets, List<List<LogPosition>> cuts)
       throws IOException {
     long offset = batchNear(segment, position);
     for (int i = 0; i < TRIES_PER_CUT && offset >= 0; i++) {

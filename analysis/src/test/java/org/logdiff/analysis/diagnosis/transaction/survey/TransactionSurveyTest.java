@@ -392,7 +392,8 @@ class TransactionSurveyTest {
           broker.entry(EMPTY, epoch, 80);
         }
         broker.entry(ONGOING, epoch, 90).data(epoch, 91).goesOn(100);
-        FindingDetail.Timeout timeout = new FindingDetail.Timeout(PRODUCER, WrittenBroker.ms(150), 4, false);
+        FindingDetail.Timeout timeout =
+            new FindingDetail.Timeout(PRODUCER, WrittenBroker.ms(150), 4, false);
         SurveyReport survey = survey(broker, broker);
         ComparisonReport comparison = compare(broker);
         assertEquals(Optional.of(timeout), survey.blocked().get(0).worst().timeout());
@@ -1072,7 +1073,8 @@ class TransactionSurveyTest {
               .running();
       String name = "seed " + seed;
       Optional<FindingDetail.Timeout> timeout =
-          Optional.of(new FindingDetail.Timeout(PRODUCER, ms(70), 2, copied > 70)).filter(any -> hasEntry);
+          Optional.of(new FindingDetail.Timeout(PRODUCER, ms(70), 2, copied > 70))
+              .filter(any -> hasEntry);
       SurveyReport survey = survey(broker);
       assertEquals(timeout, survey.blocked().get(0).worst().timeout(), name);
       ComparisonReport comparison = compare(broker);

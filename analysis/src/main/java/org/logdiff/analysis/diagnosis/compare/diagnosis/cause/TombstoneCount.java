@@ -217,7 +217,8 @@ final class TombstoneCount implements CauseAcrossKeys {
    * tombstone.
    */
   @Override
-  public List<PossibleCauses> revise(int key, List<PossibleCauses> explanations, CauseSearch search) {
+  public List<PossibleCauses> revise(
+      int key, List<PossibleCauses> explanations, CauseSearch search) {
     Rivals rivals = shortages.isEmpty() ? null : rivalsOf(key, explanations).orElse(null);
     OffsetShortage shortage = shortages.get(rivals);
     if (shortage == null) {
@@ -239,7 +240,8 @@ final class TombstoneCount implements CauseAcrossKeys {
         .toList();
   }
 
-  private static PossibleCauses withLikelyLoss(PossibleCauses explanation, PossibleCauses.Count count) {
+  private static PossibleCauses withLikelyLoss(
+      PossibleCauses explanation, PossibleCauses.Count count) {
     List<PossibleCause> causes = new ArrayList<>();
     for (PossibleCause cause : explanation.causes()) {
       causes.add(
