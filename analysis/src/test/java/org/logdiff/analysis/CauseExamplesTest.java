@@ -27,7 +27,7 @@ import org.logdiff.analysis.report.Reading;
  */
 class CauseExamplesTest {
   private static final Path CAUSES =
-      Path.of("src/main/java/org/logdiff/analysis/compare/diagnosis");
+      Path.of("src/main/java/org/logdiff/analysis/diagnosis/compare/diagnosis");
 
   static Stream<String> causes() throws IOException {
     try (Stream<Path> files = Files.walk(CAUSES)) {

@@ -1,6 +1,6 @@
 /**
  * Leads one partition from scan to evidence, diagnosis and findings. Each package uses only those
- * before it in this list ({@code PackageOrderTest}).
+ * before it in this list ({@code LayersTest}).
  *
  * <ol>
  *   <li>Reading the replicas: {@code outline}, {@code scan}.
