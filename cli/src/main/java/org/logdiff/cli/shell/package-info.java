@@ -1,5 +1,5 @@
 /**
- * The shell: the commands of the command line, one after another, and more with which to go about
- * in the logs.
+ * The command {@code shell}. It runs the same commands as the command line, and some more that
+ * browse the logs. {@code ShellSession} holds the user's position.
  */
 package org.logdiff.cli.shell;

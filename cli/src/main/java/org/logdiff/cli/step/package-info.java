@@ -1,5 +1,5 @@
 /**
- * The hidden command with which a script asks the gate, and the text and the files that show what
- * the gate has found.
+ * The hidden option {@code --script-step}, with which a script asks the {@code Gate}, and the text
+ * and the files that show the gate's change.
  */
 package org.logdiff.cli.step;

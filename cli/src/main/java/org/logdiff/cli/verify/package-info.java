@@ -1,2 +1,5 @@
-/** The command {@code verify-evidence}: its options and its output. */
+/**
+ * The command {@code verify-evidence}. It makes the report again from its {@code ReportRecipe}, and
+ * {@code Differences} compares the two documents.
+ */
 package org.logdiff.cli.verify;

@@ -1,2 +1,5 @@
-/** Puts files on the disk so that they survive a crash. The state file and the program use it. */
+/**
+ * Publishes state files, reports and backups so that a crash leaves the old content or all of the
+ * new.
+ */
 package org.logdiff.live.file;

@@ -1,2 +1,2 @@
-/** What people want to see beside the items of an inspection: outcomes and summaries. */
+/** Sums up the items of an inspection, and finds the outcomes of the transactions that it shows. */
 package org.logdiff.analysis.inspect.browse;

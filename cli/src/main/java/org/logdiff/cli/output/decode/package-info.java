@@ -1,5 +1,6 @@
 /**
- * Turns keys and values into JSON that people can read: Avro, Protobuf and JSON Schema in
- * Confluent's wire format, with the schemas in the evidence. See docs/reference/decoding.md.
+ * Turns keys and values into JSON that people can read (docs/reference/decoding.md). {@code
+ * RecordDecoder} does that, and {@code SchemaDecoder} chooses their Avro, Protobuf or JSON schemas
+ * from {@code KnownSchemas}. {@code JsonKey} matches a key that is given as JSON.
  */
 package org.logdiff.cli.output.decode;

@@ -1,5 +1,6 @@
 /**
- * What is about to be lost: tombstones and end markers that some replica still needs and that a
- * cleaner may remove (docs/internals/semantics.md, 8).
+ * Finds the tombstones and markers that some replica still needs and that a cleaner may remove
+ * (docs/internals/semantics.md, 8). {@code PartitionRiskAssessment} runs after the comparison,
+ * while the replicas are still open.
  */
 package org.logdiff.analysis.diagnosis.compare.risk;

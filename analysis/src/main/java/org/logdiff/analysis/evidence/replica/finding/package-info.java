@@ -1,2 +1,2 @@
-/** The parts of findings that the comparison and the checks of a single replica share. */
+/** Makes the exhibits, the places in a replica's files that a finding cites. */
 package org.logdiff.analysis.evidence.replica.finding;

@@ -1,0 +1,2 @@
+/** The parts that the HTML pages share. {@code HtmlWriter} escapes all text that it writes. */
+package org.logdiff.cli.output.html;

@@ -1,0 +1,2 @@
+/** Reads producer snapshots. */
+package org.logdiff.format.snapshot;
