@@ -112,15 +112,6 @@ public final class CleaningReplay {
     return run(view, request, outputs, BrokerNames.STORED, progress);
   }
 
-  /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
-  public static CleaningReport run(
-      CleaningRequest request, Outputs outputs, BrokerNames names, Progress progress) {
-    try (EvidenceView view = EvidenceView.shared().newRun()) {
-      return run(view, request, outputs, names, progress);
-    }
-  }
-
   /** As {@link #run(CleaningRequest, Outputs, BrokerNames, Progress)}, in the view of a run. */
   @SuppressWarnings("exports")
   public static CleaningReport run(

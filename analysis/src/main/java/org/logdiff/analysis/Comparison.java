@@ -48,17 +48,6 @@ public final class Comparison {
     return run(view, request, progress, ParallelWalk.CHUNK_BYTES);
   }
 
-  /**
-   * The report of {@link #run}, with only the examples of each loss, and with the assessments and
-   * the plan.
-   */
-  @SuppressWarnings("exports")
-  public static Result<ComparisonReport> result(ComparisonRequest request, Progress progress) {
-    try (EvidenceView view = EvidenceView.shared().newRun()) {
-      return result(view, request, progress);
-    }
-  }
-
   /** As {@link #result(ComparisonRequest, Progress)}, in the view of a run. */
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(
@@ -84,24 +73,11 @@ public final class Comparison {
         .assessments();
   }
 
-  /** The same for replicas that are never all on the disk at once. */
-  @SuppressWarnings("exports")
-  public static ComparisonInParts<ComparisonReport> inParts(
-      ComparisonRequest request, Progress progress) {
-    return inParts(EvidenceView.shared().newRun(), request, progress);
-  }
-
   /** As {@link #inParts(ComparisonRequest, Progress)}, in the view of a run. */
   @SuppressWarnings("exports")
   public static ComparisonInParts<ComparisonReport> inParts(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return new PartwiseComparison<>(view, request, progress, Sequel.NONE, result -> result);
-  }
-
-  /** The result of a report that was changed, for example by redaction. */
-  @SuppressWarnings("exports")
-  public static Result<ComparisonReport> resultOf(ComparisonReport report) {
-    return resultOf(EvidenceView.shared(), report);
   }
 
   /** As {@link #resultOf(ComparisonReport)}, in the view of a run. */

@@ -64,14 +64,6 @@ public final class RiskAssessment {
     }
   }
 
-  /** The report of {@link #run}, with the assessments and the plan. */
-  @SuppressWarnings("exports")
-  public static Result<RiskReport> result(RiskRequest request, Progress progress) {
-    try (EvidenceView view = EvidenceView.shared().newRun()) {
-      return result(view, request, progress);
-    }
-  }
-
   /** As {@link #result(RiskRequest, Progress)}, in the view of a run. */
   @SuppressWarnings("exports")
   public static Result<RiskReport> result(
@@ -82,12 +74,6 @@ public final class RiskAssessment {
   private static Result<RiskReport> result(
       EvidenceView view, RiskRequest request, Progress progress, long chunkBytes) {
     return new RiskAssessment(view, request, request::atMs, progress).run(chunkBytes);
-  }
-
-  /** The result of a report that was changed, for example by redaction. */
-  @SuppressWarnings("exports")
-  public static Result<RiskReport> resultOf(RiskReport report) {
-    return resultOf(EvidenceView.shared(), report);
   }
 
   /** As {@link #resultOf(RiskReport)}, in the view of a run. */
@@ -118,18 +104,6 @@ public final class RiskAssessment {
             .toList(),
         report.failures(),
         report.notExamined());
-  }
-
-  /**
-   * Assesses replicas that are never all on the disk at once.
-   *
-   * @param clock gives the time to speak about, in place of the request's: for each partition, and
-   *     at last for the report
-   */
-  @SuppressWarnings("exports")
-  public static ComparisonInParts<RiskReport> inParts(
-      RiskRequest request, LongSupplier clock, Progress progress) {
-    return inParts(EvidenceView.shared().newRun(), request, clock, progress);
   }
 
   /** As {@link #inParts(RiskRequest, LongSupplier, Progress)}, in the view of a run. */

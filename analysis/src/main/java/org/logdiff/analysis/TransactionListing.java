@@ -109,15 +109,6 @@ public final class TransactionListing {
     }
   }
 
-  /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
-  public static TransactionsReport run(
-      TransactionsRequest request, OtherBrokers others, BrokerNames names, Progress progress) {
-    try (EvidenceView view = EvidenceView.shared().newRun()) {
-      return run(view, request, others, names, progress);
-    }
-  }
-
   /**
    * As {@link #run(TransactionsRequest, OtherBrokers, BrokerNames, Progress)}, in the view of a
    * run.

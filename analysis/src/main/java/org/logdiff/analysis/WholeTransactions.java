@@ -56,19 +56,6 @@ public final class WholeTransactions {
     }
   }
 
-  /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
-  public static WholeTransactionsReport run(
-      List<List<Path>> directories,
-      Optional<String> transactionalId,
-      TransactionFilter filter,
-      int listed,
-      BrokerNames names) {
-    try (EvidenceView view = EvidenceView.shared().newRun()) {
-      return run(view, directories, transactionalId, filter, listed, names);
-    }
-  }
-
   /** As {@link #run(List, Optional, TransactionFilter, int, BrokerNames)}, in the view of a run. */
   @SuppressWarnings("exports")
   public static WholeTransactionsReport run(

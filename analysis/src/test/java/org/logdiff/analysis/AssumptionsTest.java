@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.format.disk.EvidenceView;
 
 /** No replica is called correct because of a default, or because a witness was set aside. */
 class AssumptionsTest {
@@ -94,7 +95,7 @@ class AssumptionsTest {
   }
 
   private static boolean savesValues(ComparisonReport report) {
-    return Comparison.resultOf(report).plan().actions().stream()
+    return Comparison.resultOf(EvidenceView.shared(), report).plan().actions().stream()
         .anyMatch(action -> action.type() == ClusterAction.SAVE_VALUES);
   }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentScanner;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
@@ -45,7 +46,7 @@ final class DiskMishap implements ComparedHistory.Change {
     }
     SegmentFiles segment = any(segments);
     int at;
-    try (ReadOnlyFile log = segment.log().open().orElseThrow()) {
+    try (ReadOnlyFile log = segment.log().open(EvidenceView.shared()).orElseThrow()) {
       at = (int) any(SegmentScanner.scan(log, segment.baseOffset())).position();
     }
     byte[] bytes = Files.readAllBytes(segment.log().path());

@@ -132,7 +132,7 @@ class GeneratedShapesTest {
     ComparisonRequest request =
         new ComparisonRequest(
             List.of(List.of(directory)), List.of("foo-0"), List.of(), 1, AMPLE_BYTES, 1);
-    Plan plan = Comparison.result(request, Progress.NONE).plan();
+    Plan plan = Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE).plan();
     assertEquals(
         List.of(2), new NeededStarts(plan).leftToOperator().stream().map(Broker::nodeId).toList());
   }

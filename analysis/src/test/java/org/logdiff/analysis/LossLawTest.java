@@ -45,6 +45,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 import org.logdiff.samples.generate.GenerateReplicas;
@@ -241,7 +242,13 @@ class LossLawTest {
         ComparisonRequest.builder().threads(1).memoryBytes(16 << 20);
     brokers.forEach(request::broker);
     return WAYS.stream()
-        .map(way -> Comparison.result(request.build().withLosses(way), Progress.NONE).report())
+        .map(
+            way ->
+                Comparison.result(
+                        EvidenceView.shared().newRun(),
+                        request.build().withLosses(way),
+                        Progress.NONE)
+                    .report())
         .toList();
   }
 

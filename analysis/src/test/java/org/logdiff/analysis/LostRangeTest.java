@@ -15,6 +15,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A replica lacks the values of three consecutive keys. Each test has one row of the rule. */
 class LostRangeTest {
@@ -158,7 +159,10 @@ class LostRangeTest {
 
   @Test
   void thePlanForAMissingSegmentGoesOnOnceTheFaultIsConfirmed() {
-    List<Action> actions = Comparison.resultOf(compare(VALUES, "g=1 | lacks 3 1")).plan().actions();
+    List<Action> actions =
+        Comparison.resultOf(EvidenceView.shared(), compare(VALUES, "g=1 | lacks 3 1"))
+            .plan()
+            .actions();
 
     assertEquals(ClusterAction.COPY_AGAIN, actions.get(0).type());
     List<Action> waiting =

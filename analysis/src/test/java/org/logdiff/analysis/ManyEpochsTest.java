@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.generate.GenerateReplicas;
 
@@ -39,7 +40,10 @@ class ManyEpochsTest {
         new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1);
     long before = ReadOnlyFile.totalBytesRead();
     assertEquals(
-        Verdict.INCONSISTENT, Comparison.result(request, Progress.NONE).report().verdict());
+        Verdict.INCONSISTENT,
+        Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE)
+            .report()
+            .verdict());
     return ReadOnlyFile.totalBytesRead() - before;
   }
 }

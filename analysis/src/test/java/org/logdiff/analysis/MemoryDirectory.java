@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
 
 /**
@@ -22,7 +23,7 @@ final class MemoryDirectory implements AutoCloseable {
   private static final AtomicLong NUMBERS = new AtomicLong();
 
   static {
-    Mounts.mount(ROOT, new Store());
+    EvidenceView.shared().mount(ROOT, new Store());
   }
 
   private final Path path;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /**
@@ -118,7 +118,7 @@ class NoDoorTest {
 
   interface ByDoor {
     static byte[] read(Path path) throws IOException {
-      return ReadOnlyFile.readAll(path.resolve("file"), 1);
+      return EvidenceView.shared().readAll(path.resolve("file"), 1);
     }
   }
 

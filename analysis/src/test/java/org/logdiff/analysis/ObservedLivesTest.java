@@ -28,6 +28,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Compares the model's histories without their metadata log, but with what runs would have seen of
@@ -239,7 +240,8 @@ class ObservedLivesTest {
     try (MemoryDirectory directory =
         new MemoryDirectory(life.files(Knowledge.METADATA), life.aftermath().nowMs())) {
       List<Path> logDirs = life.logDirs(directory.path());
-      return ClusterMetadataLog.read(logDirs, Set.of(ReplicaWriter.PARTITION.topic()))
+      return ClusterMetadataLog.read(
+              EvidenceView.shared(), logDirs, Set.of(ReplicaWriter.PARTITION.topic()))
           .partition(new TopicPartition(ReplicaWriter.PARTITION.topic(), 0))
           .orElseThrow()
           .events();

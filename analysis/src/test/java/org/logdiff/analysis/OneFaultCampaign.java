@@ -24,6 +24,7 @@ import org.logdiff.analysis.model.OneFault;
 import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Sets the comparison against what Kafka serves after {@link OneFault}, with and without the
@@ -235,6 +236,8 @@ final class OneFaultCampaign {
     List<Path> logDirs =
         nodeIds.stream().map(id -> directory.path().resolve("kafka" + id)).toList();
     return Comparison.result(
-        ComparedHistory.request(logDirs, "foo", statement, GivenConfig.NONE), Progress.NONE);
+        EvidenceView.shared().newRun(),
+        ComparedHistory.request(logDirs, "foo", statement, GivenConfig.NONE),
+        Progress.NONE);
   }
 }

@@ -77,7 +77,8 @@ class PlannedStopsTest {
   @ValueSource(strings = {"3.5.2", "3.6.2", "3.9.1", "4.0.2", "4.4.0"})
   void theNewestSnapshotLeadsToTheStateOfTheWholeLog(String release) {
     List<Path> logDir = List.of(Samples.directory().resolveSibling("metadata").resolve(release));
-    ClusterMetadataLog whole = ClusterMetadataLog.readMatching(logDir, any -> true, false);
+    ClusterMetadataLog whole =
+        ClusterMetadataLog.readMatching(EvidenceView.shared(), logDir, any -> true, false);
 
     ClusterMetadataLog latest = ClusterMetadataLog.readLatest(EvidenceView.shared(), logDir, false);
 

@@ -300,7 +300,11 @@ final class RealLife {
           ComparedHistory.request(
               logDirs(directory.path()), history().topic(), statement(knowledge), config);
       return ways.stream()
-          .map(way -> Comparison.result(request.withLosses(way), Progress.NONE).report())
+          .map(
+              way ->
+                  Comparison.result(
+                          EvidenceView.shared().newRun(), request.withLosses(way), Progress.NONE)
+                      .report())
           .toList();
     }
   }

@@ -138,7 +138,8 @@ final class ReplicaIncident {
     List<Result<?>> results = new ArrayList<>();
     ComparisonRequest comparison =
         ComparedHistory.request(logDirs, "foo", OperatorStatement.NONE, GivenConfig.NONE);
-    Result<ComparisonReport> compared = Comparison.result(comparison, Progress.NONE);
+    Result<ComparisonReport> compared =
+        Comparison.result(EvidenceView.shared().newRun(), comparison, Progress.NONE);
     results.add(compared);
     List<List<Path>> down = new ArrayList<>();
     List<List<Path>> running = new ArrayList<>();

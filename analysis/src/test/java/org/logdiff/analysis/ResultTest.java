@@ -19,12 +19,13 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 /** A partition is assessed and planned once, and again only if its report has changed. */
 class ResultTest {
   private static final Result<ComparisonReport> COMPARED =
-      Comparison.result(request(), Progress.NONE);
+      Comparison.result(EvidenceView.shared().newRun(), request(), Progress.NONE);
 
   private static ComparisonRequest request() {
     ComparisonRequest.Builder request = ComparisonRequest.builder();
@@ -39,13 +40,17 @@ class ResultTest {
 
   @Test
   void thePlanOfRiskIsMadeOfItsPartitionsResults() {
-    assertPlannedOnce(RiskAssessment.result(RiskRequest.of(request()), Progress.NONE));
+    assertPlannedOnce(
+        RiskAssessment.result(
+            EvidenceView.shared().newRun(), RiskRequest.of(request()), Progress.NONE));
   }
 
   @Test
   void anUnchangedReportIsNotAssessedAgain() {
     ComparisonReport same = COMPARED.report().without(Set.of("0123456789abcdef01234567"));
-    assertSame(COMPARED, Results.revised(COMPARED, same, Comparison::resultOf));
+    assertSame(
+        COMPARED,
+        Results.revised(COMPARED, same, each -> Comparison.resultOf(EvidenceView.shared(), each)));
   }
 
   @Test
@@ -56,7 +61,10 @@ class ResultTest {
             .map(Finding::fingerprint)
             .collect(Collectors.toSet());
     Result<ComparisonReport> revised =
-        Results.revised(COMPARED, COMPARED.report().without(all), Comparison::resultOf);
+        Results.revised(
+            COMPARED,
+            COMPARED.report().without(all),
+            each -> Comparison.resultOf(EvidenceView.shared(), each));
     assertEquals(List.of(), revised.plan().steps());
     assertEquals(
         COMPARED.partition("foo-0").assessment().correctNames(),

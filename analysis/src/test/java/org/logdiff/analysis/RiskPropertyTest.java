@@ -252,7 +252,9 @@ class RiskPropertyTest {
   private static CatchUp catchUp(Aftermath aftermath) {
     return new CatchUp(
         aftermath.replicas().stream()
-            .map(r -> new ReplicaRange(r.logStartOffset(), r.logEndOffset(), false, List.of()))
+            .map(
+                r ->
+                    new ReplicaRange(r.logStartOffset(), r.logEndOffset(), false, List.of(), false))
             .toList());
   }
 

@@ -25,6 +25,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The order in which a plan starts a cluster that is wholly down. */
 class StartOrderTest {
@@ -177,9 +178,19 @@ class StartOrderTest {
                 report(FIRST_IS_WRONG, STOPPED_WITHOUT_ISR),
                 report(SECOND_IS_BEHIND, STOPPED_WITHOUT_ISR)),
             List.of(),
+            List.of(),
+            0,
+            List.of(),
             List.of());
     String step =
-        PlanWords.of(Comparison.resultOf(report).plan().steps().get(0).actions().get(0)).toString();
+        PlanWords.of(
+                Comparison.resultOf(EvidenceView.shared(), report)
+                    .plan()
+                    .steps()
+                    .get(0)
+                    .actions()
+                    .get(0))
+            .toString();
 
     assertEquals(List.of(), report.partitions().get(1).findings());
     assertTrue(step.contains("In that case start kafka3, then kafka1, then kafka2."), step);

@@ -21,6 +21,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The law for every subset of a life's log dirs: no step drops an unseen replica or makes it a
@@ -76,6 +77,7 @@ final class SubsetCheck {
         if (Integer.bitCount(mask) >= 2) {
           Result<ComparisonReport> result =
               Comparison.result(
+                  EvidenceView.shared().newRun(),
                   ComparedHistory.request(
                       some(life.logDirs(directory.path()), mask),
                       ReplicaWriter.PARTITION.topic(),

@@ -81,6 +81,9 @@ class ExitStatusTest {
         verdict,
         partitions,
         failures == 0 ? List.of() : List.of("a file is unreadable"),
+        List.of(),
+        0,
+        List.of(),
         List.of());
   }
 

@@ -38,6 +38,7 @@ import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.explain.FindingPage;
 import org.logdiff.format.Bytes;
@@ -246,11 +247,24 @@ class FindingPageStepsTest {
                         1,
                         0,
                         0,
+                        null,
                         null))
             .toList();
     return PartitionFacts.of(
         new PartitionReport(
-                "foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
+                "foo-0",
+                null,
+                Verdict.INCONSISTENT,
+                replicas,
+                findings,
+                0,
+                0,
+                null,
+                List.of(),
+                List.of(),
+                TouchedTransactions.NONE,
+                null,
+                PartitionBackground.NONE)
             .withBackground(PartitionBackground.NONE.withPlacement(placement)));
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.file.TemporaryFiles;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
@@ -83,7 +83,7 @@ class FleetCommandTest {
     Sample sample = Samples.named(name).copyTo(fleet);
     Path slim = SlimRuns.collect(sample.brokers(), fleet).get(0);
     assertEquals(run(sample.brokers()).status(), run("fleet", fleet, "--out", out).status());
-    assertEquals(Optional.empty(), StandIns.at(slim));
+    assertEquals(Optional.empty(), EvidenceView.shared().standInAt(slim));
     List<JsonNode> rows = rows(out);
     for (JsonNode plain : JsonRun.of(sample.brokers().toArray()).get("partitions")) {
       assertEquals(

@@ -98,7 +98,9 @@ class LostMetadataTest {
     assertEquals("not-safe", start(state, "kafka1").path("answer").asText());
 
     FetchManifest fetched =
-        new FetchManifest(1, "id", 100, 0, Map.of(), Map.of(), Map.of(), List.of(), List.of());
+        new FetchManifest(
+            1, "id", 100, 0, Map.of(), Map.of(), Map.of(), List.of(), List.of(), null, null, null,
+            List.of());
     Files.write(voter.resolve(FetchManifest.FILE_NAME), fetched.toJson());
     JsonNode started = start(state, "kafka1");
     assertEquals("safe", started.path("answer").asText());

@@ -24,6 +24,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /** An outage that has hit each partition of a broker. */
@@ -153,7 +154,11 @@ class ManyPartitionsTest {
   }
 
   private static List<String> outcomes(ComparisonRequest request) {
-    PartitionReport report = Comparison.result(request, Progress.NONE).report().partitions().get(0);
+    PartitionReport report =
+        Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE)
+            .report()
+            .partitions()
+            .get(0);
     return report.background().premises().question().inquiry().outcomes();
   }
 

@@ -14,7 +14,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.samples.Effort;
 
@@ -60,12 +59,8 @@ class NoSharedViewTest {
   }
 
   private static boolean isOfLibrary(JavaCodeUnit method) {
-    return method.getOwner().isEquivalentTo(StandIns.class)
-        || (method.getModifiers().contains(JavaModifier.PUBLIC)
-            && method
-                .getOwner()
-                .getPackageName()
-                .matches("org\\.logdiff\\.(format|analysis)\\b.*"));
+    return method.getModifiers().contains(JavaModifier.PUBLIC)
+        && method.getOwner().getPackageName().matches("org\\.logdiff\\.(format|analysis)\\b.*");
   }
 
   private static Set<JavaCodeUnit> callersOfSharedView() {

@@ -30,6 +30,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadingPace;
 
 class ProgramTest {
@@ -162,7 +163,13 @@ class ProgramTest {
   void failuresAreComplaints() {
     ComparisonReport report =
         new ComparisonReport(
-            Verdict.UNDETERMINED, List.of(), List.of("no /x\u001b there", "no /y"), List.of());
+            Verdict.UNDETERMINED,
+            List.of(),
+            List.of("no /x\u001b there", "no /y"),
+            List.of(),
+            0,
+            List.of(),
+            List.of());
     assertEquals(2, run((request, progress) -> report, "/x", "/y"));
     assertEquals("logdiff: no /x\\x1b there\nlogdiff: no /y\n", test.err());
   }
@@ -349,7 +356,7 @@ class ProgramTest {
             CommandTree.settled(
                 new CompareCommand(
                     test.console,
-                    comparison.andThen(Comparison::resultOf),
+                    comparison.andThen(each -> Comparison.resultOf(EvidenceView.shared(), each)),
                     CommandTree.questions()),
                 test.console),
         Arrays.copyOf(arguments, arguments.length));

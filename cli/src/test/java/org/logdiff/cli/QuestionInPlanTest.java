@@ -237,6 +237,10 @@ class QuestionInPlanTest {
                 Map.of(),
                 Map.of(),
                 List.of(refusal),
+                List.of(),
+                null,
+                null,
+                null,
                 List.of())
             .toJson());
     List<String> lines = run("compare").lines().toList();

@@ -13,12 +13,14 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Picture.Cell;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.Bytes;
 
@@ -33,7 +35,8 @@ public final class Reports {
             .map(PartitionReport::verdict)
             .max((a, b) -> Integer.compare(weight(a), weight(b)))
             .orElse(Verdict.UNDETERMINED);
-    return new ComparisonReport(verdict, List.of(partitions), List.of(), List.of());
+    return new ComparisonReport(
+        verdict, List.of(partitions), List.of(), List.of(), 0, List.of(), List.of());
   }
 
   private static int weight(Verdict verdict) {
@@ -52,8 +55,13 @@ public final class Reports {
         List.of(replica("kafka1", 1), replica("kafka2", 2), replica("kafka3", 3)),
         List.of(findings),
         0,
+        0,
         new OffsetRange(0, 34),
-        List.of());
+        List.of(),
+        List.of(),
+        TouchedTransactions.NONE,
+        null,
+        PartitionBackground.NONE);
   }
 
   public static ReplicaSummary replica(String name, int nodeId) {
@@ -69,13 +77,14 @@ public final class Reports {
         2,
         1000L + nodeId,
         0,
+        null,
         null);
   }
 
   /** A replica of which nothing but its files is known. */
   public static ReplicaSummary unknownReplica(String name) {
     return new ReplicaSummary(
-        name, Path.of(name), null, null, null, null, null, null, 0, 0, 0, null);
+        name, Path.of(name), null, null, null, null, null, null, 0, 0, 0, null, null);
   }
 
   /** The fault that logdiff was made for, with every part filled. */
@@ -115,8 +124,9 @@ public final class Reports {
                 "Nobody deleted segments by hand."))
         .effects(
             List.of(
-                new Effect("kafka2", null, "the key is alive again"),
-                new Effect("kafka1", "read_committed", "the key is deleted")))
+                new Effect("kafka2", null, "the key is alive again", List.of("kafka2"), null),
+                new Effect(
+                    "kafka1", "read_committed", "the key is deleted", List.of("kafka1"), null)))
         .remedy(
             List.of(
                 "Keep kafka2 from leading foo-0 until it is repaired.",

@@ -112,7 +112,7 @@ class SeparateRunsTest {
       try (ReadOnlyFile file = view.open(segment)) {
         assertTrue(file.sizeBytes() > 0);
       }
-      assertNull(ReadOnlyFile.describe(segment));
+      assertNull(EvidenceView.shared().describe(segment));
     }
   }
 
@@ -140,7 +140,7 @@ class SeparateRunsTest {
     } finally {
       threads.shutdownNow();
     }
-    assertFalse(Mounts.holds(root));
+    assertFalse(EvidenceView.shared().isMounted(root));
   }
 
   /** Several threads, so that the workers read through the view too. */
@@ -158,12 +158,12 @@ class SeparateRunsTest {
 
     @Override
     public DirectoryEntry describe(Path path) throws IOException {
-      return ReadOnlyFile.describe(of(path));
+      return EvidenceView.shared().describe(of(path));
     }
 
     @Override
     public List<DirectoryEntry> list(Path directory) throws IOException {
-      return ReadOnlyFile.listAsItLies(of(directory));
+      return EvidenceView.shared().listAsItLies(of(directory));
     }
 
     @Override

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Effort;
 
@@ -139,7 +140,7 @@ class OneDoorTest {
 
   interface ByDoor {
     static Path read(Path path) throws IOException {
-      ReadOnlyFile.readAll(path.resolve("file"), 1);
+      EvidenceView.shared().readAll(path.resolve("file"), 1);
       return path.getFileName();
     }
   }

@@ -618,7 +618,7 @@ class ClusterFetchTest {
               };
       default -> {}
     }
-    Plan plan = Comparison.resultOf(firstRead()).plan();
+    Plan plan = Comparison.resultOf(EvidenceView.shared(), firstRead()).plan();
     assertEquals(
         isPlanned,
         plan.actions().stream().anyMatch(each -> each.type() == ClusterAction.ABORT_TRANSACTION),

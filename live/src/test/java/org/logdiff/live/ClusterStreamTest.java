@@ -136,7 +136,8 @@ class ClusterStreamTest {
   private ComparisonReport streamed() throws IOException {
     stream =
         new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, partitionsInPart);
-    return new StreamedComparison<>(stream, Comparison.inParts(request, Progress.NONE))
+    return new StreamedComparison<>(
+            stream, Comparison.inParts(EvidenceView.shared().newRun(), request, Progress.NONE))
         .run(
             report -> {
               mostBytesOnDisk.accumulateAndGet(bytesOnDisk(), Math::max);
@@ -308,11 +309,13 @@ class ClusterStreamTest {
     stream.repeatAfter(
         topic -> true,
         Set.copyOf(
-            TransactionCoordinatorLog.readAll(sample.brokers(), 1).producerIdsOf("payments")));
+            TransactionCoordinatorLog.readAll(EvidenceView.shared(), sample.brokers(), 1)
+                .producerIdsOf("payments")));
     assertEquals(1, statePartitionsOnDisk());
 
     ComparisonReport report =
-        new StreamedComparison<>(stream, Comparison.inParts(request, Progress.NONE))
+        new StreamedComparison<>(
+                stream, Comparison.inParts(EvidenceView.shared().newRun(), request, Progress.NONE))
             .run(any -> false)
             .report();
 
@@ -425,7 +428,8 @@ class ClusterStreamTest {
         };
     stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, 2);
     ComparisonReport report =
-        new StreamedComparison<>(stream, Comparison.inParts(request, progress))
+        new StreamedComparison<>(
+                stream, Comparison.inParts(EvidenceView.shared().newRun(), request, progress))
             .run(any -> false)
             .report();
     assertEquals(expected, answers(report));
@@ -452,6 +456,7 @@ class ClusterStreamTest {
         new StreamedComparison<>(
                 new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, 1),
                 RiskAssessment.inParts(
+                    EvidenceView.shared().newRun(),
                     new RiskRequest(request, 0, GivenConfig.NONE, Set.of()),
                     () -> atMs,
                     Progress.NONE))

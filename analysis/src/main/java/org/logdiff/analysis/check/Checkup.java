@@ -92,32 +92,11 @@ public final class Checkup {
     }
   }
 
-  /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
-  public static Result<CheckReport> result(
-      CheckRequest request, BrokerNames names, Progress progress) {
-    try (EvidenceView view = EvidenceView.shared().newRun()) {
-      return result(view, request, names, progress);
-    }
-  }
-
   /** As {@link #result(CheckRequest, BrokerNames, Progress)}, in the view of a run. */
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(
       EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
     return new Checkup(view, request, names, progress).run();
-  }
-
-  /** Checks the logs that a broker will serve, and returns the results by partition directory. */
-  @SuppressWarnings("exports")
-  public static Map<Path, Examination.CheckedLog> ofLogsToServe(
-      List<Path> logDirs,
-      List<ReplicaSource> logs,
-      ClusterMetadataLog metadata,
-      GivenConfig config,
-      BrokerNames names,
-      Progress progress) {
-    return ofLogsToServe(EvidenceView.shared(), logDirs, logs, metadata, config, names, progress);
   }
 
   /**
@@ -134,12 +113,6 @@ public final class Checkup {
       BrokerNames names,
       Progress progress) {
     return RecordsToServe.check(view, logDirs, logs, metadata, config, names, progress);
-  }
-
-  /** The result of a report that was changed, for example by redaction. */
-  @SuppressWarnings("exports")
-  public static Result<CheckReport> resultOf(CheckReport report) {
-    return resultOf(EvidenceView.shared(), report);
   }
 
   /** As {@link #resultOf(CheckReport)}, in the view of a run. */

@@ -49,15 +49,6 @@ public final class Inspection {
     }
   }
 
-  /**
-   * The paths that one of a request's paths stands for.
-   *
-   * @throws IOException if a directory on the way cannot be listed
-   */
-  public static List<Path> expand(String given) throws IOException {
-    return expand(EvidenceView.shared(), given);
-  }
-
   /** As {@link #expand(String)}, in the view of a run. */
   public static List<Path> expand(EvidenceView view, String given) throws IOException {
     return PathPattern.expand(view, given);

@@ -66,18 +66,7 @@ public sealed interface Item {
       boolean isOversized,
       List<FieldBytes> layout,
       Optional<ControlRecord.Type> marker)
-      implements Item {
-    /** One without a transaction marker. */
-    public Batch(
-        Path file,
-        long position,
-        RecordBatchHeader header,
-        long gapBefore,
-        boolean isOversized,
-        List<FieldBytes> layout) {
-      this(file, position, header, gapBefore, isOversized, layout, Optional.empty());
-    }
-  }
+      implements Item {}
 
   /** A batch whose checksum holds and whose payload cannot be read, from some record on. */
   record BatchTrouble(Path file, long position, RecordBatchHeader header, String trouble)

@@ -19,18 +19,6 @@ import org.logdiff.format.layout.SegmentFiles;
  * @param endOffset the offset after the last batch
  */
 public record LogExtent(long startOffset, long endOffset) {
-  /**
-   * Looks at the names of segments and, led by the index, at the end of the last one.
-   *
-   * @param directory of the partition
-   * @param storedLogStart of the checkpoint, if there is an entry
-   * @return empty if there is no segment
-   * @throws IOException if the directory or the last segment cannot be read
-   */
-  public static Optional<LogExtent> of(Path directory, OptionalLong storedLogStart)
-      throws IOException {
-    return of(EvidenceView.shared(), directory, storedLogStart);
-  }
 
   /** As {@link #of(Path, OptionalLong)}, in the view of a run. */
   public static Optional<LogExtent> of(

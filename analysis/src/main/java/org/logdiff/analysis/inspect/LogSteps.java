@@ -27,22 +27,9 @@ public final class LogSteps {
   private final List<String> failures = new ArrayList<>();
   private final Set<Item> damageMet = new LinkedHashSet<>();
 
-  /**
-   * @param place a partition directory, or one {@code .log} file
-   * @param wantsMore whether to go on reading
-   */
-  public LogSteps(Path place, BooleanSupplier wantsMore) {
-    this(EvidenceView.shared(), place, wantsMore);
-  }
-
   /** As {@link #LogSteps(Path, BooleanSupplier)}, in the view of a run. */
   public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore) {
     this(view, place, wantsMore, (offset, bytes) -> {});
-  }
-
-  /** For a caller that shows the progress of a long search. */
-  public LogSteps(Path place, BooleanSupplier wantsMore, Reading reading) {
-    this(EvidenceView.shared(), place, wantsMore, reading);
   }
 
   /** As {@link #LogSteps(Path, BooleanSupplier, Reading)}, in the view of a run. */
@@ -127,11 +114,6 @@ public final class LogSteps {
             wanted(Long.MIN_VALUE, offset - 1, true, Set.of(), Optional.empty()),
             entry -> entry.lastOffset() < offset,
             most);
-  }
-
-  /** The first entry that is as late as a time, in the order of offsets. */
-  public Optional<LogEntry> fromTime(long ms) {
-    return fromTime(ms, Long.MIN_VALUE);
   }
 
   /** The same from an offset on. */

@@ -77,18 +77,6 @@ public record Neighbourhood(
     }
   }
 
-  /**
-   * Looks around an offset.
-   *
-   * @param before rows of offsets below it at which any replica has something
-   * @param after rows above it
-   * @param wantsMore whether to go on reading
-   */
-  public static Neighbourhood of(
-      long offset, List<Place> places, int before, int after, BooleanSupplier wantsMore) {
-    return of(EvidenceView.shared(), offset, places, before, after, wantsMore);
-  }
-
   /** As {@link #of(long, List, int, int, BooleanSupplier)}, in the view of a run. */
   public static Neighbourhood of(
       EvidenceView view,

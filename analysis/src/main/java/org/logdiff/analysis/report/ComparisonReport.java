@@ -31,36 +31,6 @@ public record ComparisonReport(
     notExamined = List.copyOf(notExamined);
   }
 
-  /** With no brokers missing but those that the partitions name. */
-  public ComparisonReport(
-      Verdict verdict,
-      List<PartitionReport> partitions,
-      List<String> failures,
-      List<NotExamined> notExamined,
-      long otherReplicasNotCompared,
-      List<PartitionReport> ofStarts) {
-    this(verdict, partitions, failures, notExamined, otherReplicasNotCompared, ofStarts, List.of());
-  }
-
-  /** With no start simulated. */
-  public ComparisonReport(
-      Verdict verdict,
-      List<PartitionReport> partitions,
-      List<String> failures,
-      List<NotExamined> notExamined,
-      long otherReplicasNotCompared) {
-    this(verdict, partitions, failures, notExamined, otherReplicasNotCompared, List.of());
-  }
-
-  /** With no replicas left out but those that the partitions count. */
-  public ComparisonReport(
-      Verdict verdict,
-      List<PartitionReport> partitions,
-      List<String> failures,
-      List<NotExamined> notExamined) {
-    this(verdict, partitions, failures, notExamined, 0);
-  }
-
   /** How many replicas of the partitions asked for are known to exist and were not compared. */
   public long replicasNotCompared() {
     return otherReplicasNotCompared

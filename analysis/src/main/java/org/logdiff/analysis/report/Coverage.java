@@ -1,7 +1,6 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /**
  * How much of a partition was there to be compared.
@@ -61,24 +60,5 @@ public record Coverage(
   /** Whether all replicas that the cluster has are known to have been compared. */
   public boolean hasAllReplicas() {
     return replicasAssigned != null && replicasNotCompared == 0;
-  }
-
-  /** The same with other names of replicas. */
-  public Coverage renamed(UnaryOperator<String> names) {
-    return new Coverage(
-        replicasAssigned,
-        replicasNotCompared,
-        missing,
-        isTiered,
-        unknown.stream()
-            .map(
-                each ->
-                    new UnknownEvidence(
-                        each.kind,
-                        each.words,
-                        each.mayHideFault,
-                        each.replicas.stream().map(names).toList()))
-            .toList(),
-        isRestUnavailable);
   }
 }

@@ -15,16 +15,6 @@ public record Effect(
     replicas = List.copyOf(replicas);
   }
 
-  /** Only in words. The names in {@code replica} must contain neither ", " nor " and ". */
-  public Effect(String replica, String isolationLevel, String statement) {
-    this(
-        replica,
-        isolationLevel,
-        statement,
-        replica == null ? List.of() : List.of(replica.split(", | and ")),
-        null);
-  }
-
   /** Of one replica. */
   public Effect(String replica, String isolationLevel, String statement, Seen seen) {
     this(replica, isolationLevel, statement, List.of(replica), seen);

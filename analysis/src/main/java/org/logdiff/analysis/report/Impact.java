@@ -49,24 +49,4 @@ public record Impact(
   public Impact {
     fingerprints = CitedFindings.copyOf(fingerprints);
   }
-
-  /** Without knowing the earlier leaders. */
-  public Impact(
-      Kind kind,
-      String replica,
-      boolean isLeader,
-      List<String> fingerprints,
-      NamedText statement,
-      Long offset,
-      Long expectedOffset) {
-    this(
-        kind,
-        replica,
-        isLeader,
-        fingerprints,
-        statement,
-        offset,
-        expectedOffset,
-        isLeader ? Leadership.HAS_LED : Leadership.MAY_HAVE_LED);
-  }
 }

@@ -18,20 +18,6 @@ public record MetadataCopy(
     Boolean canBeElected,
     Joining joining) {
 
-  /** The same under another name. */
-  public MetadataCopy named(String other) {
-    return new MetadataCopy(
-        other,
-        nodeId,
-        isVoter,
-        lastEpoch,
-        logStartOffset,
-        logEndOffset,
-        isLatest,
-        canBeElected,
-        joining);
-  }
-
   /** What becomes of a node's metadata log once the quorum has a leader. */
   public enum Joining {
     LEADS("can be elected"),

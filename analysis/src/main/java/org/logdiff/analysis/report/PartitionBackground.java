@@ -39,73 +39,25 @@ public record PartitionBackground(
     List<MetadataCopy> quorum,
     DifferingKeys differingKeys) {
   public static final PartitionBackground NONE =
-      new PartitionBackground(List.of(), null, null, List.of());
+      new PartitionBackground(
+          List.of(),
+          null,
+          null,
+          List.of(),
+          List.of(),
+          Coverage.NONE,
+          Premises.NONE,
+          Placement.UNKNOWN,
+          List.of(),
+          DifferingKeys.NONE);
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
     impacts = LazyList.copyOf(impacts);
   }
 
-  /** Without the keys that differ. */
-  public PartitionBackground(
-      List<Finding> knownFindings,
-      List<GroupStanding> readers,
-      String clusterId,
-      List<TimelineEntry> leaders,
-      List<Impact> impacts,
-      Coverage coverage,
-      Premises premises,
-      Placement placement,
-      List<MetadataCopy> quorum) {
-    this(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        premises,
-        placement,
-        quorum,
-        DifferingKeys.NONE);
-  }
-
-  /** Without knowing where the cluster has the partition. */
-  public PartitionBackground(
-      List<Finding> knownFindings,
-      List<GroupStanding> readers,
-      String clusterId,
-      List<TimelineEntry> leaders,
-      List<Impact> impacts,
-      Coverage coverage,
-      Premises premises) {
-    this(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        premises,
-        Placement.UNKNOWN,
-        List.of());
-  }
-
-  /** Without impacts and coverage. */
-  public PartitionBackground(
-      List<Finding> knownFindings,
-      List<GroupStanding> readers,
-      String clusterId,
-      List<TimelineEntry> leaders) {
-    this(knownFindings, readers, clusterId, leaders, List.of(), Coverage.NONE, Premises.NONE);
-  }
-
   public PartitionBackground withImpacts(List<Impact> others) {
     return changed(copy -> copy.impacts = others);
-  }
-
-  public PartitionBackground withCoverage(Coverage other) {
-    return changed(copy -> copy.coverage = other);
   }
 
   public PartitionBackground withPlacement(Placement other) {
@@ -116,23 +68,12 @@ public record PartitionBackground(
     return changed(copy -> copy.premises = others);
   }
 
-  public PartitionBackground withQuorum(List<MetadataCopy> copies) {
-    return changed(copy -> copy.quorum = List.copyOf(copies));
-  }
-
   public PartitionBackground withDifferingKeys(DifferingKeys keys) {
     return changed(copy -> copy.differingKeys = keys);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
     return changed(copy -> copy.readers = List.copyOf(others));
-  }
-
-  public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
-    Copy copy = new Copy(this);
-    copy.clusterId = id;
-    copy.leaders = List.copyOf(reigns);
-    return copy.build();
   }
 
   /** Readers, impacts and keys of nothing but known findings are left out with them. */

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.report;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -49,61 +48,6 @@ public record PartitionReport(
     evidence = List.copyOf(evidence);
   }
 
-  /** Without a background. */
-  public PartitionReport(
-      String partition,
-      String topicId,
-      Verdict verdict,
-      List<ReplicaSummary> replicas,
-      List<Finding> findings,
-      long findingsNotListed,
-      int findingsKnown,
-      OffsetRange compared,
-      List<NotExamined> notExamined,
-      List<ReplicaEvidence> evidence,
-      TouchedTransactions transactions,
-      PartitionOutline outline) {
-    this(
-        partition,
-        topicId,
-        verdict,
-        replicas,
-        findings,
-        findingsNotListed,
-        findingsKnown,
-        compared,
-        notExamined,
-        evidence,
-        transactions,
-        outline,
-        PartitionBackground.NONE);
-  }
-
-  /** Without what it rests on. */
-  public PartitionReport(
-      String partition,
-      String topicId,
-      Verdict verdict,
-      List<ReplicaSummary> replicas,
-      List<Finding> findings,
-      long findingsNotListed,
-      OffsetRange compared,
-      List<NotExamined> notExamined) {
-    this(
-        partition,
-        topicId,
-        verdict,
-        replicas,
-        findings,
-        findingsNotListed,
-        0,
-        compared,
-        notExamined,
-        List.of(),
-        TouchedTransactions.NONE,
-        null);
-  }
-
   /** As in {@code foo}. */
   public String topic() {
     int hyphen = partition.lastIndexOf('-');
@@ -113,24 +57,6 @@ public record PartitionReport(
   /** As in {@code 0} of {@code foo-0}. */
   public int number() {
     return Integer.parseInt(partition.substring(topic().length() + 1));
-  }
-
-  /** The same with its transactions. */
-  public PartitionReport with(TouchedTransactions touched) {
-    return new PartitionReport(
-        partition,
-        topicId,
-        verdict,
-        replicas,
-        findings,
-        findingsNotListed,
-        findingsKnown,
-        compared,
-        notExamined,
-        evidence,
-        touched,
-        outline,
-        background);
   }
 
   /**
@@ -173,14 +99,6 @@ public record PartitionReport(
         transactions,
         outline,
         background);
-  }
-
-  /** The same with further findings, none of which is an error. */
-  public PartitionReport withNotes(List<Finding> further) {
-    List<Finding> all = new ArrayList<>(findings);
-    all.addAll(further);
-    all.sort(ORDER);
-    return with(evidence, all, outline);
   }
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */

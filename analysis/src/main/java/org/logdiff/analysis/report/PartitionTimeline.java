@@ -30,11 +30,6 @@ public record PartitionTimeline(List<Moment> moments) {
     }
   }
 
-  /** Of a partition as it is reported; empty if no finding tells a time. */
-  public static PartitionTimeline of(PartitionReport partition) {
-    return of(partition, partition.findings());
-  }
-
   /** Like {@link #of(PartitionReport)}, for some of the partition's findings. */
   public static PartitionTimeline of(PartitionReport partition, List<Finding> shown) {
     Map<TimelineEntry, List<Integer>> findings = new LinkedHashMap<>();

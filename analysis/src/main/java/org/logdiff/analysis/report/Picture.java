@@ -39,11 +39,4 @@ public record Picture(List<String> replicas, List<Row> rows) {
       cells = List.copyOf(cells);
     }
   }
-
-  /**
-   * What is drawn above the first subject: the records that a missing tombstone or marker is about.
-   */
-  public List<OffsetRange> offsetsBeforeSubject() {
-    return rows.stream().takeWhile(row -> !row.isSubject()).map(Row::offsets).toList();
-  }
 }

@@ -25,15 +25,6 @@ public record ReplicaEvidence(
     files = List.copyOf(files);
   }
 
-  /** Without a {@code metadata.version}. */
-  public ReplicaEvidence(
-      String replica,
-      List<LeaderEpoch> lineage,
-      List<Setting> configuration,
-      List<ExaminedFile> files) {
-    this(replica, lineage, configuration, files, null);
-  }
-
   /**
    * A configuration and where it is from.
    *

@@ -31,39 +31,4 @@ public record ReplicaSummary(
     long bytes,
     long damagedBytes,
     BeyondStable beyondStable,
-    Long remoteStartOffset) {
-  /**
-   * Creates the summary of a replica without tiered storage.
-   *
-   * @deprecated It drops {@code remoteStartOffset}. Use the constructor that takes every component.
-   */
-  @Deprecated(since = "0.1.0")
-  public ReplicaSummary(
-      String name,
-      Path directory,
-      Integer nodeId,
-      Long logStartOffset,
-      Long logEndOffset,
-      Long highWatermark,
-      Long lastStableOffset,
-      Long cleanedTo,
-      int segments,
-      long bytes,
-      long damagedBytes,
-      BeyondStable beyondStable) {
-    this(
-        name,
-        directory,
-        nodeId,
-        logStartOffset,
-        logEndOffset,
-        highWatermark,
-        lastStableOffset,
-        cleanedTo,
-        segments,
-        bytes,
-        damagedBytes,
-        beyondStable,
-        null);
-  }
-}
+    Long remoteStartOffset) {}

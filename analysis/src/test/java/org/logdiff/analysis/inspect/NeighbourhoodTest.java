@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Neighbourhood.Cell;
 import org.logdiff.analysis.inspect.Neighbourhood.Place;
 import org.logdiff.analysis.inspect.Neighbourhood.State;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 class NeighbourhoodTest {
@@ -38,7 +39,13 @@ class NeighbourhoodTest {
   void whatCannotBeReadIsNeitherThereNorAbsent() {
     Place gone = place("gone", Path.of("/nowhere/foo-0"));
     Neighbourhood found =
-        Neighbourhood.of(6, List.of(sample("kafka1"), gone, sample("kafka2")), 3, 3, () -> true);
+        Neighbourhood.of(
+            EvidenceView.shared(),
+            6,
+            List.of(sample("kafka1"), gone, sample("kafka2")),
+            3,
+            3,
+            () -> true);
     assertEquals(List.of("kafka1", "gone", "kafka2"), found.replicas());
     assertEquals(List.of(State.PRESENT, State.UNREADABLE, State.PRESENT), at(6, found));
     assertEquals(1, found.failures().size(), found.failures().toString());
@@ -47,7 +54,13 @@ class NeighbourhoodTest {
   @Test
   void theDataThatLacksItsMarkerIsOnTheLateReplicaAlone() {
     Neighbourhood found =
-        Neighbourhood.of(5, List.of(sample("kafka1"), sample("kafka2")), 3, 3, () -> true);
+        Neighbourhood.of(
+            EvidenceView.shared(),
+            5,
+            List.of(sample("kafka1"), sample("kafka2")),
+            3,
+            3,
+            () -> true);
     assertEquals(List.of(State.ABSENT, State.PRESENT), at(4, found));
     assertEquals(List.of(State.ABSENT, State.ABSENT), at(5, found));
   }

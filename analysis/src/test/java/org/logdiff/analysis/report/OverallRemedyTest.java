@@ -109,7 +109,22 @@ class OverallRemedyTest {
   @ParameterizedTest
   @EnumSource
   void aLostMarkerIsNeverRepairedByAnAbort(TouchedTransaction.Outcome outcome) {
-    PartitionReport partition = partition("LOST_COMMIT_MARKER k2").with(transactions(outcome));
+    PartitionReport lost = partition("LOST_COMMIT_MARKER k2");
+    PartitionReport partition =
+        new PartitionReport(
+            lost.partition(),
+            lost.topicId(),
+            lost.verdict(),
+            lost.replicas(),
+            lost.findings(),
+            0,
+            0,
+            lost.compared(),
+            lost.notExamined(),
+            lost.evidence(),
+            transactions(outcome),
+            null,
+            lost.background());
     assertFalse(OverallRemedy.of(partition).toString().contains("kafka-transactions.sh"));
   }
 
@@ -158,7 +173,7 @@ class OverallRemedyTest {
             new ReplicaEvidence.Setting("cleanup.policy", "compact", "", true));
     PartitionReport known =
         partition.with(
-            List.of(new ReplicaEvidence("k1", List.of(), settings, List.of())),
+            List.of(new ReplicaEvidence("k1", List.of(), settings, List.of(), null)),
             partition.findings(),
             null);
     assertTrue(
@@ -245,8 +260,13 @@ class OverallRemedyTest {
         replicas,
         findings,
         0,
+        0,
         new OffsetRange(0, 19),
-        List.of());
+        List.of(),
+        List.of(),
+        TouchedTransactions.NONE,
+        null,
+        PartitionBackground.NONE);
   }
 
   private static ReplicaSummary replica(int node, long stable, long end) {
@@ -262,7 +282,8 @@ class OverallRemedyTest {
         1,
         100,
         0,
-        stable < 20 ? new BeyondStable(1, 1, 1) : null);
+        stable < 20 ? new BeyondStable(1, 1, 1) : null,
+        null);
   }
 
   private static Finding finding(FindingKind kind, String replica) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.diagnosis.transaction.IsolationLevel;
 import org.logdiff.analysis.diagnosis.transaction.ReplicaView;
 import org.logdiff.analysis.diagnosis.transaction.ViewConsumer;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaOpener;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
@@ -136,7 +137,12 @@ class ReplicaViewTruthTest {
     List<NotExamined> notes = new ArrayList<>();
     ReplicaTransactions listed =
         ReplicaTransactions.of(
-            replica, TransactionFilter.ALL, Integer.MAX_VALUE, bytes -> {}, notes);
+            replica,
+            TransactionFilter.ALL,
+            Integer.MAX_VALUE,
+            bytes -> {},
+            new TransactionPass(replica, false),
+            notes);
     assertEquals(List.of(), notes);
     assertEquals(0, listed.notListed());
     boolean isCommitted = isolation == IsolationLevel.READ_COMMITTED;

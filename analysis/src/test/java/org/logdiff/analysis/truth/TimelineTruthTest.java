@@ -24,6 +24,7 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -70,7 +71,7 @@ class TimelineTruthTest {
 
   /** Where delete.retention.ms was changed, no single time can be told. */
   private static boolean hasOneRetention(Sample sample) {
-    return ClusterMetadataLog.read(sample.brokers(), Set.of("foo"))
+    return ClusterMetadataLog.read(EvidenceView.shared(), sample.brokers(), Set.of("foo"))
             .topic("foo")
             .orElseThrow()
             .configChanges()

@@ -28,17 +28,6 @@ public record Settings(
    */
   public record Schemas(RecordDecoder decoder, List<String> arguments) {}
 
-  /** Without schemas. */
-  Settings(boolean showsKeys, boolean showsValues, ColorMode color, Optional<Instant> at) {
-    this(
-        showsKeys,
-        showsValues,
-        Decoder.AUTO,
-        new Schemas(RecordDecoder.NONE, List.of()),
-        color,
-        at);
-  }
-
   Settings showing(boolean keys, boolean values) {
     return new Settings(keys, values, decoding, schemas, color, at);
   }

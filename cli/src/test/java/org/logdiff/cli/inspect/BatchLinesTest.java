@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.cli.output.record.ByteBuilder;
@@ -53,7 +54,8 @@ class BatchLinesTest {
     BatchLines lines = new BatchLines(AT_MS, text);
     long position = 0;
     for (RecordBatchHeader header : headersWithOtherFields()) {
-      Item.Batch item = new Item.Batch(LOG, position, header, position % 3, false, List.of());
+      Item.Batch item =
+          new Item.Batch(LOG, position, header, position % 3, false, List.of(), Optional.empty());
       assertTrue(lines.write(item));
       byte[] general = JsonLines.line(LogItemJson.BatchJson.of(item, AT_MS));
       assertEquals(new String(general, StandardCharsets.US_ASCII), RecordLinesTest.written(text));
@@ -68,9 +70,9 @@ class BatchLinesTest {
     RecordBatchHeader header = headersWithOtherFields().get(0);
     List<FieldBytes> layout = List.of(new FieldBytes("crc", 17, Bytes.ofUtf8("abcd")));
     Path odd = Path.of("/d\u00efr/0.log");
-    assertFalse(lines.write(new Item.Batch(odd, 0, header, 0, false, List.of())));
-    assertFalse(lines.write(new Item.Batch(LOG, 0, header, 0, true, List.of())));
-    assertFalse(lines.write(new Item.Batch(LOG, 0, header, 0, false, layout)));
+    assertFalse(lines.write(new Item.Batch(odd, 0, header, 0, false, List.of(), Optional.empty())));
+    assertFalse(lines.write(new Item.Batch(LOG, 0, header, 0, true, List.of(), Optional.empty())));
+    assertFalse(lines.write(new Item.Batch(LOG, 0, header, 0, false, layout, Optional.empty())));
     assertEquals("", RecordLinesTest.written(text));
   }
 }

@@ -18,6 +18,8 @@ import org.logdiff.cli.ShellLending;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
+import org.logdiff.cli.inspect.Decoder;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Ctrl-C ends the command and not the shell. */
@@ -41,7 +43,13 @@ class InterruptionTest {
                 EvidenceView.shared(),
                 brokers.stream().map(Path::toString).toList(),
                 brokers.stream().map(List::of).toList()),
-            new Settings(false, false, ColorMode.NEVER, Optional.empty()),
+            new Settings(
+                false,
+                false,
+                Decoder.AUTO,
+                new Settings.Schemas(RecordDecoder.NONE, List.of()),
+                ColorMode.NEVER,
+                Optional.empty()),
             Position.TOP);
     return new LineRunner(session, ShellLending.commands(), false);
   }

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.cli.ShellLending;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.console.ColorMode;
+import org.logdiff.cli.inspect.Decoder;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.disk.EvidenceView;
 
 class ShellCompleterTest {
@@ -37,7 +39,13 @@ class ShellCompleterTest {
                 EvidenceView.shared(),
                 brokers.stream().map(Path::toString).toList(),
                 brokers.stream().map(List::of).toList()),
-            new Settings(false, false, ColorMode.NEVER, Optional.empty()),
+            new Settings(
+                false,
+                false,
+                Decoder.AUTO,
+                new Settings.Schemas(RecordDecoder.NONE, List.of()),
+                ColorMode.NEVER,
+                Optional.empty()),
             Position.TOP);
     runner = new LineRunner(session, ShellLending.commands(), false);
   }

@@ -30,6 +30,7 @@ import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -168,7 +169,8 @@ class InvariantTest {
     Path controller = cluster.resolve("controller100");
     assertEquals(
         Optional.of(controller.resolve("__cluster_metadata-0")),
-        ClusterMetadataLog.read(List.of(cluster.resolve("kafka1"), controller), Set.of())
+        ClusterMetadataLog.read(
+                EvidenceView.shared(), List.of(cluster.resolve("kafka1"), controller), Set.of())
             .directory());
   }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,9 +24,6 @@ import org.logdiff.format.privacy.Shown;
  */
 public final class EvidenceView implements AutoCloseable {
   private static final EvidenceView SHARED = new EvidenceView();
-
-  /** Set only within the released {@link StandIns#without}, whose work is given no view. */
-  private static final ThreadLocal<EvidenceView> SHARED_WITHOUT = new ThreadLocal<>();
 
   private final StandInTable standIns;
   private final Map<Path, Mounts.Store> mounts;
@@ -72,21 +68,11 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /**
-   * The view of the released methods that take only a path. The program never uses this view
+   * The view of the documented methods that take only a path. The program never uses this view
    * ({@code NoSharedViewTest}).
    */
   public static EvidenceView shared() {
-    return Objects.requireNonNullElse(SHARED_WITHOUT.get(), SHARED);
-  }
-
-  static <T> T withSharedLeavingOut(Collection<Path> paths, Supplier<T> work) {
-    EvidenceView outer = SHARED_WITHOUT.get();
-    SHARED_WITHOUT.set(SHARED.without(paths));
-    try {
-      return work.get();
-    } finally {
-      SHARED_WITHOUT.set(outer);
-    }
+    return SHARED;
   }
 
   /**
@@ -197,7 +183,7 @@ public final class EvidenceView implements AutoCloseable {
     }
   }
 
-  /** As {@link ReadOnlyFile#readAll}. */
+  /** Reads a whole small file. A file above the limit gives an {@link IOException} that says so. */
   public byte[] readAll(Path path, int limitBytes) throws IOException {
     try (ReadOnlyFile file = open(path)) {
       if (file.sizeBytes() > limitBytes) {
@@ -214,7 +200,10 @@ public final class EvidenceView implements AutoCloseable {
     }
   }
 
-  /** As {@link ReadOnlyFile#list}. */
+  /**
+   * What a directory holds, sorted by name, under the names that a broker gives ({@link StandIns}).
+   * One link that leads nowhere hides no other entry. The AppleDouble files of macOS are left out.
+   */
   public List<DirectoryEntry> list(Path directory) throws IOException {
     List<DirectoryEntry> named = standIns.named(this, directory, listWithoutMacFiles(directory));
     return leftOut.isEmpty()
@@ -260,7 +249,7 @@ public final class EvidenceView implements AutoCloseable {
     return attachment(MacFiles.class, MacFiles::new);
   }
 
-  /** As {@link ReadOnlyFile#listAsItLies}. */
+  /** As {@link #list}, but under the names on disk, and without unpacking anything. */
   public List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
     Path real = real(directory);
     Mounts.Store store = storeOf(real);
@@ -286,7 +275,11 @@ public final class EvidenceView implements AutoCloseable {
     return sorted;
   }
 
-  /** As {@link ReadOnlyFile#describe}. */
+  /**
+   * The entry at a path, or null if there is nothing (any more). Links are followed.
+   *
+   * @throws IOException if it cannot be looked at, or is a symbolic link that leads nowhere
+   */
   public DirectoryEntry describe(Path path) throws IOException {
     Path real = real(path);
     Mounts.Store store = storeOf(real);
@@ -301,7 +294,11 @@ public final class EvidenceView implements AutoCloseable {
     }
   }
 
-  /** As {@link ReadOnlyFile#ownerAndMode}. */
+  /**
+   * The Unix attributes {@code uid}, {@code gid} and {@code mode} of what a path leads to. Empty if
+   * nothing is there, if the file system has no Unix permissions, or if the path is in an archive
+   * or stands for a file of another name.
+   */
   public Map<String, Object> ownerAndMode(Path path) throws IOException {
     return isMounted(path) || !real(path).equals(path)
         ? Map.of()
@@ -359,10 +356,6 @@ public final class EvidenceView implements AutoCloseable {
   /** Why a compressed file could not be unpacked; empty if it was, or is not compressed. */
   public Optional<String> unpackingRefusal(Path source) {
     return standIns.refusal(source);
-  }
-
-  StandInTable standIns() {
-    return standIns;
   }
 
   /**

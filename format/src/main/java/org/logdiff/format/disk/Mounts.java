@@ -7,8 +7,7 @@ import java.util.List;
 
 /**
  * The types with which an {@link EvidenceView} shows another file system, such as an object store,
- * below a local path. The static methods are released, and work on the {@linkplain
- * EvidenceView#shared shared view}.
+ * below a local path.
  */
 public final class Mounts {
 
@@ -31,16 +30,5 @@ public final class Mounts {
   public interface Content extends Closeable {
     /** Reads some of the bytes that the file has by its entry; gives their number. */
     int read(long position, byte[] into, int at, int length) throws IOException;
-  }
-
-  /**
-   * @param root absolute
-   */
-  public static void mount(Path root, Store store) {
-    EvidenceView.shared().mount(root, store);
-  }
-
-  public static boolean holds(Path path) {
-    return EvidenceView.shared().isMounted(path);
   }
 }

@@ -219,24 +219,6 @@ public final class ReadOnlyFile implements Closeable {
     }
   }
 
-  /** Reads a whole small file. A file above the limit gives an {@link IOException} that says so. */
-  public static byte[] readAll(Path path, int limitBytes) throws IOException {
-    return EvidenceView.shared().readAll(path, limitBytes);
-  }
-
-  /**
-   * What a directory holds, sorted by name, under the names that a broker gives ({@link StandIns}).
-   * One link that leads nowhere hides no other entry. The AppleDouble files of macOS are left out.
-   */
-  public static List<DirectoryEntry> list(Path directory) throws IOException {
-    return EvidenceView.shared().list(directory);
-  }
-
-  /** The same under the names that are there; nothing is unpacked for it. */
-  public static List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
-    return EvidenceView.shared().listAsItLies(directory);
-  }
-
   static List<DirectoryEntry> listOnDisk(Path directory, Path real) throws IOException {
     List<DirectoryEntry> entries = new ArrayList<>();
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(real)) {
@@ -270,15 +252,6 @@ public final class ReadOnlyFile implements Closeable {
     }
   }
 
-  /**
-   * The entry at a path, or null if there is nothing (any more). Links are followed.
-   *
-   * @throws IOException if it cannot be looked at, or is a symbolic link that leads nowhere
-   */
-  public static DirectoryEntry describe(Path path) throws IOException {
-    return EvidenceView.shared().describe(path);
-  }
-
   void recordFailuresIn(FailedReads reads) {
     failedReads = reads;
   }
@@ -308,15 +281,6 @@ public final class ReadOnlyFile implements Closeable {
     } catch (NoSuchFileException e) {
       return null;
     }
-  }
-
-  /**
-   * The Unix attributes {@code uid}, {@code gid} and {@code mode} of what a path leads to. Empty if
-   * nothing is there, if the file system has no Unix permissions, or if the path is in an archive
-   * or stands for a file of another name.
-   */
-  public static Map<String, Object> ownerAndMode(Path path) throws IOException {
-    return EvidenceView.shared().ownerAndMode(path);
   }
 
   static boolean hasSeveralNamesOnDisk(Path file) throws IOException {
@@ -354,18 +318,8 @@ public final class ReadOnlyFile implements Closeable {
         e);
   }
 
-  /** Whether two paths lead to the same file or directory. */
-  public static boolean isSame(Path a, Path b) throws IOException {
-    return EvidenceView.shared().isSame(a, b);
-  }
-
   static boolean isSameOnDisk(Path a, Path b) throws IOException {
     return Files.isSameFile(a, b);
-  }
-
-  /** The path with all links resolved. */
-  public static Path realPath(Path path) throws IOException {
-    return EvidenceView.shared().realPath(path);
   }
 
   static Path realPathOnDisk(Path real) throws IOException {

@@ -55,16 +55,6 @@ public final class ReadingPace implements AutoCloseable {
     dueNanos = clock.nanoTime();
   }
 
-  /** As {@link EvidenceView#beginPace}, for the {@linkplain EvidenceView#shared shared view}. */
-  public static ReadingPace begin(long bytesPerSecond) {
-    return EvidenceView.shared().beginPace(bytesPerSecond);
-  }
-
-  /** As {@link EvidenceView#pace}, for the shared view. */
-  public static ReadingPace current() {
-    return EvidenceView.shared().pace();
-  }
-
   /**
    * How many files had to be read through the page cache, since their file system knows no other.
    */

@@ -35,10 +35,6 @@ final class StandInTable {
     return unpacking;
   }
 
-  void unpackWith(Unpacking other) {
-    unpacking = other;
-  }
-
   /** Shows a file or directory under another name, in the same directory or its own place. */
   StandIn show(Path source, Path shown) {
     return put(new StandIn(absolute(shown), absolute(source), absolute(source), List.of()));
@@ -111,17 +107,6 @@ final class StandInTable {
     }
   }
 
-  /** Forgets what lies in or below a directory, and releases what was unpacked of it. */
-  void forget(Path directory) {
-    Path root = absolute(directory);
-    byShown.values().stream()
-        .filter(each -> each.shown().startsWith(root) && each.isUnpacked())
-        .forEach(each -> unpacking.release(each.real()));
-    for (Map<Path, ?> known : List.of(byShown, bySource)) {
-      known.keySet().removeIf(path -> path.startsWith(root));
-    }
-  }
-
   /** Releases all that was unpacked. */
   void releaseAll() {
     for (StandIn standIn : byShown.values()) {
@@ -129,12 +114,6 @@ final class StandInTable {
         unpacking.release(standIn.real());
       }
     }
-  }
-
-  /** Forgets all. What was unpacked is not removed. */
-  void clear() {
-    byShown.clear();
-    bySource.clear();
   }
 
   /** What to open for a path. */

@@ -13,18 +13,6 @@ import org.logdiff.format.Decoded;
 public final class WholeFile {
   private WholeFile() {}
 
-  /**
-   * Reads a file and decodes it. A file above the limit is not read: that is damage of kind LENGTH.
-   * If a broker shortens the file meanwhile, what is left of it is decoded.
-   *
-   * @throws java.nio.file.NoSuchFileException if it is not there (any more)
-   * @throws IOException if it cannot be read
-   */
-  public static <T> Decoded<T> decode(
-      Path path, int limitBytes, Function<byte[], Decoded<T>> decoder) throws IOException {
-    return decode(EvidenceView.shared(), path, limitBytes, decoder);
-  }
-
   /** As {@link #decode(Path, int, Function)}, in the view of a run. */
   public static <T> Decoded<T> decode(
       EvidenceView view, Path path, int limitBytes, Function<byte[], Decoded<T>> decoder)

@@ -30,15 +30,6 @@ public final class OffsetIndexLookup implements Closeable {
     search = new IndexSearch<>(view, path, EntryFormat.OFFSET);
   }
 
-  /**
-   * Opens an index.
-   *
-   * @throws IOException if it does not exist or cannot be read
-   */
-  public static OffsetIndexLookup open(Path path) throws IOException {
-    return open(EvidenceView.shared(), path);
-  }
-
   /** As {@link #open(Path)}, in the view of a run. */
   public static OffsetIndexLookup open(EvidenceView view, Path path) throws IOException {
     return new OffsetIndexLookup(view, path);

@@ -69,16 +69,6 @@ public final class TimeIndex {
     return WholeFile.decode(view, path, LIMIT_BYTES, TimeIndex::of);
   }
 
-  /**
-   * The last entry of a closed segment's file, which is not preallocated any more, without reading
-   * the others; empty if there is none.
-   *
-   * @throws IOException if it cannot be read
-   */
-  public static Optional<TimeIndexEntry> lastEntry(Path path) throws IOException {
-    return lastEntry(EvidenceView.shared(), path);
-  }
-
   /** As {@link #lastEntry(Path)}, in the view of a run. */
   public static Optional<TimeIndexEntry> lastEntry(EvidenceView view, Path path)
       throws IOException {

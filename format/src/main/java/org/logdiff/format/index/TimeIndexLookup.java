@@ -19,15 +19,6 @@ public final class TimeIndexLookup implements Closeable {
     search = new IndexSearch<>(view, path, EntryFormat.TIME);
   }
 
-  /**
-   * Opens an index.
-   *
-   * @throws IOException if it does not exist or cannot be read
-   */
-  public static TimeIndexLookup open(Path path) throws IOException {
-    return open(EvidenceView.shared(), path);
-  }
-
   /** As {@link #open(Path)}, in the view of a run. */
   public static TimeIndexLookup open(EvidenceView view, Path path) throws IOException {
     return new TimeIndexLookup(view, path);

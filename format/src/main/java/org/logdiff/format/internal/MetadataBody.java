@@ -11,8 +11,6 @@ import org.logdiff.format.KafkaUuid;
  * <p>Source: the message definitions of {@code org.apache.kafka.common.metadata}, Kafka 4.4.0.
  */
 public sealed interface MetadataBody {
-  /** Stands for "no leader". */
-  int NO_LEADER = -1;
 
   /** A topic was created. */
   record Topic(String name, KafkaUuid topicId) implements MetadataBody {}

@@ -213,13 +213,6 @@ public final class SchemaReader {
     return Optional.of(Bytes.copyOf(array, at - length, length));
   }
 
-  /** What has not been read yet, to be kept; reads it. */
-  public Bytes rest() {
-    Bytes rest = Bytes.copyOf(array, at, end - at);
-    at = end;
-    return rest;
-  }
-
   /**
    * The count of an array's elements, -1 for null.
    *

@@ -103,15 +103,6 @@ public final class LogDirectory {
     return view.listings() == null ? view.keeping(new KeptListings()) : view;
   }
 
-  /**
-   * The node that a log dir, or a partition directory in one, is of; empty if that is unknown.
-   *
-   * @throws IOException if it cannot be read
-   */
-  public static OptionalInt nodeIdOf(Path directory) throws IOException {
-    return nodeIdOf(EvidenceView.shared(), directory);
-  }
-
   /** As {@link #nodeIdOf(Path)}, in the view of a run. */
   public static OptionalInt nodeIdOf(EvidenceView view, Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().normalize().getParent();

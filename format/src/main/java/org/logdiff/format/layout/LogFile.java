@@ -24,15 +24,6 @@ public record LogFile(LogFileName name, DirectoryEntry entry) {
     return entry.sizeBytes();
   }
 
-  /**
-   * Opens the file; empty if it has vanished since it was listed.
-   *
-   * @throws IOException if it cannot be read
-   */
-  public Optional<ReadOnlyFile> open() throws IOException {
-    return open(EvidenceView.shared());
-  }
-
   /** As {@link #open()}, in the view of a run. */
   public Optional<ReadOnlyFile> open(EvidenceView view) throws IOException {
     try {

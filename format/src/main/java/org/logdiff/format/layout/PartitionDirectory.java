@@ -210,28 +210,10 @@ public final class PartitionDirectory {
     return leaderEpochs;
   }
 
-  /**
-   * Reads one of {@link #producerSnapshots()}.
-   *
-   * @throws IOException if it cannot be read
-   */
-  public static SmallFile<ProducerSnapshot> readProducerSnapshot(LogFile file) throws IOException {
-    return readProducerSnapshot(EvidenceView.shared(), file);
-  }
-
   /** As {@link #readProducerSnapshot(LogFile)}, in the view of a run. */
   public static SmallFile<ProducerSnapshot> readProducerSnapshot(EvidenceView view, LogFile file)
       throws IOException {
     return SmallFile.read(view, file.path(), ProducerSnapshot::read);
-  }
-
-  /**
-   * Reads the {@code .txnindex} of a segment.
-   *
-   * @throws IOException if it cannot be read
-   */
-  public static SmallFile<TransactionIndex> readTransactionIndex(LogFile file) throws IOException {
-    return readTransactionIndex(EvidenceView.shared(), file);
   }
 
   /** As {@link #readTransactionIndex(LogFile)}, in the view of a run. */

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -51,7 +52,7 @@ class VerifiedAheadTest {
         Files.write(index, index(random, starts));
         try (ReadOnlyFile first = ReadOnlyFile.open(one.path());
             ReadOnlyFile second = ReadOnlyFile.open(two.path());
-            OffsetIndexLookup lookup = OffsetIndexLookup.open(index)) {
+            OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), index)) {
           List<VerifiedAhead.Log> logs =
               List.of(
                   new VerifiedAhead.Log(

@@ -33,7 +33,7 @@ class BrokenLinkTest {
 
   @Test
   void isListedAsWhatItIs() throws IOException {
-    List<DirectoryEntry> entries = ReadOnlyFile.list(directory);
+    List<DirectoryEntry> entries = EvidenceView.shared().list(directory);
     assertEquals(
         List.of(LOG, DANGLING, "link.log"), entries.stream().map(DirectoryEntry::name).toList());
     assertEquals(
@@ -46,7 +46,9 @@ class BrokenLinkTest {
   void keepsItsPlaceInThePartition() throws IOException {
     PartitionDirectory partition = PartitionDirectory.list(directory).orElseThrow();
     assertEquals(2, partition.segments().size());
-    IOException e = assertThrows(IOException.class, () -> partition.segments().get(1).log().open());
+    IOException e =
+        assertThrows(
+            IOException.class, () -> partition.segments().get(1).log().open(EvidenceView.shared()));
     assertTrue(e.getMessage().contains(DANGLING + ": a broken symbolic link"), e.getMessage());
   }
 
@@ -56,10 +58,10 @@ class BrokenLinkTest {
     assertFalse(
         assertThrows(IOException.class, () -> ReadOnlyFile.open(dangling))
             instanceof NoSuchFileException);
-    assertThrows(IOException.class, () -> ReadOnlyFile.describe(dangling));
+    assertThrows(IOException.class, () -> EvidenceView.shared().describe(dangling));
     Path nothing = directory.resolve("nothing");
     assertThrows(NoSuchFileException.class, () -> ReadOnlyFile.open(nothing));
-    assertNull(ReadOnlyFile.describe(nothing));
+    assertNull(EvidenceView.shared().describe(nothing));
     assertEquals(Optional.empty(), PartitionDirectory.list(nothing));
   }
 }

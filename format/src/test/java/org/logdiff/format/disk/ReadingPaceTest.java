@@ -115,10 +115,10 @@ class ReadingPaceTest {
   /** Other tests may read at the same time, hence so fast. */
   @Test
   void holdsForFilesOpenedUntilItIsClosed() {
-    ReadingPace pace = ReadingPace.begin(Long.MAX_VALUE);
-    assertSame(pace, ReadingPace.current());
+    ReadingPace pace = EvidenceView.shared().beginPace(Long.MAX_VALUE);
+    assertSame(pace, EvidenceView.shared().pace());
     pace.close();
-    assertNull(ReadingPace.current());
+    assertNull(EvidenceView.shared().pace());
   }
 
   @Test

@@ -62,8 +62,8 @@ class SpecialFileTest {
     Files.createFile(directory.resolve("a"));
     Path circle = Files.createSymbolicLink(directory.resolve("b"), Path.of("b"));
     Files.createFile(directory.resolve("c"));
-    assertEquals(3, ReadOnlyFile.list(directory).size());
-    assertTrue(ReadOnlyFile.list(directory).get(1).isBrokenLink());
+    assertEquals(3, EvidenceView.shared().list(directory).size());
+    assertTrue(EvidenceView.shared().list(directory).get(1).isBrokenLink());
     String message = assertThrows(IOException.class, () -> ReadOnlyFile.open(circle)).getMessage();
     assertTrue(message.startsWith(circle + ": a symbolic link that cannot be followed: "), message);
   }

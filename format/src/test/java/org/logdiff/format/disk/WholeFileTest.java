@@ -23,13 +23,14 @@ class WholeFileTest {
   void readsUpToTheLimit() throws IOException {
     Path file = Files.write(directory.resolve("file"), new byte[] {1, 2, 3});
     assertEquals(
-        Decoded.intact(Bytes.copyOf(new byte[] {1, 2, 3})), WholeFile.decode(file, 3, this::keep));
+        Decoded.intact(Bytes.copyOf(new byte[] {1, 2, 3})),
+        WholeFile.decode(EvidenceView.shared(), file, 3, this::keep));
   }
 
   @Test
   void aLargerFileIsDamage() throws IOException {
     Path file = Files.write(directory.resolve("file"), new byte[] {1, 2, 3});
-    Decoded<Bytes> decoded = WholeFile.decode(file, 2, this::keep);
+    Decoded<Bytes> decoded = WholeFile.decode(EvidenceView.shared(), file, 2, this::keep);
     assertEquals(Optional.empty(), decoded.value());
     assertEquals(
         List.of(new Damage(DamageKind.LENGTH, "fileSize", 0, 3, "3 bytes", "at most 2 bytes")),
@@ -40,7 +41,7 @@ class WholeFileTest {
   void aMissingFileIsAnIoException() {
     assertThrows(
         NoSuchFileException.class,
-        () -> WholeFile.decode(directory.resolve("none"), 3, this::keep));
+        () -> WholeFile.decode(EvidenceView.shared(), directory.resolve("none"), 3, this::keep));
   }
 
   private Decoded<Bytes> keep(byte[] bytes) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.BytesBuilder;
 import org.logdiff.format.Mutants;
+import org.logdiff.format.disk.EvidenceView;
 
 class OffsetIndexLookupTest {
   @TempDir Path directory;
@@ -31,7 +32,7 @@ class OffsetIndexLookupTest {
     for (int entries : new int[] {0, 1, 2, 3, 4, 5, 8, 13, 511, 512, 513, 1025, 2100}) {
       byte[] bytes = randomIndex(random, entries, random.nextInt(30));
       OffsetIndex whole = OffsetIndex.decode(bytes).value().orElseThrow();
-      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(write(bytes))) {
+      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), write(bytes))) {
         assertEquals(entries, lookup.entryCount());
         assertEquals(whole.preallocatedCount(), lookup.preallocatedCount());
         for (int i = 0; i < entries; i++) {
@@ -49,7 +50,7 @@ class OffsetIndexLookupTest {
     Random random = new Random(8);
     for (int entries : new int[] {0, 1, 2, 511, 512, 513, 1024, 1500}) {
       byte[] bytes = randomIndex(random, entries, 3);
-      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(write(bytes))) {
+      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), write(bytes))) {
         OffsetIndexAscent ascent = new OffsetIndexAscent(lookup);
         long position = 0;
         while (position < entries * 5100L) {
@@ -81,7 +82,7 @@ class OffsetIndexLookupTest {
   @Test
   void aTornEntryIsNotUsed() throws IOException {
     byte[] bytes = OffsetIndexTest.file(6, 264, 945, 661).bytes(new byte[] {0, 0, 7}).build();
-    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(write(bytes))) {
+    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), write(bytes))) {
       assertEquals(2, lookup.entryCount());
       assertEquals(Optional.of(new OffsetIndexEntry(945, 661)), lookup.floor(Integer.MAX_VALUE));
     }
@@ -90,7 +91,8 @@ class OffsetIndexLookupTest {
   @Test
   void noEntryIsBelowTheFirst() throws IOException {
     try (OffsetIndexLookup lookup =
-        OffsetIndexLookup.open(write(OffsetIndexTest.file(6, 264).build()))) {
+        OffsetIndexLookup.open(
+            EvidenceView.shared(), write(OffsetIndexTest.file(6, 264).build()))) {
       assertEquals(Optional.empty(), lookup.floor(5));
       assertThrows(IndexOutOfBoundsException.class, () -> lookup.entry(1));
     }
@@ -99,7 +101,7 @@ class OffsetIndexLookupTest {
   @Test
   void entriesOutOfOrderOnTheWayGiveNoAnswer() throws IOException {
     byte[] bytes = OffsetIndexTest.file(50, 500, 20, 800, 30, 900).build();
-    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(write(bytes))) {
+    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), write(bytes))) {
       assertEquals(3, lookup.entryCount());
       assertEquals(Optional.empty(), lookup.floor(19));
       assertEquals(Optional.of(new OffsetIndexEntry(30, 900)), lookup.floor(40));
@@ -109,7 +111,7 @@ class OffsetIndexLookupTest {
   @Test
   void negativeEntriesGiveNoAnswer() throws IOException {
     byte[] bytes = OffsetIndexTest.file(-5, 100, -4, 200, -3, 300).build();
-    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(write(bytes))) {
+    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), write(bytes))) {
       assertEquals(Optional.empty(), lookup.floor(10));
     }
   }
@@ -117,7 +119,7 @@ class OffsetIndexLookupTest {
   @Test
   void aFileThatIsCutWhileOpenGivesNoAnswer() throws IOException {
     Path file = write(OffsetIndexTest.file(6, 264, 945, 661).build());
-    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(file)) {
+    try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), file)) {
       try (FileChannel broker = FileChannel.open(file, StandardOpenOption.WRITE)) {
         broker.truncate(8);
       }
@@ -130,7 +132,8 @@ class OffsetIndexLookupTest {
   @Test
   void aMissingFileIsAnIoException() {
     assertThrows(
-        NoSuchFileException.class, () -> OffsetIndexLookup.open(directory.resolve("none")));
+        NoSuchFileException.class,
+        () -> OffsetIndexLookup.open(EvidenceView.shared(), directory.resolve("none")));
   }
 
   @Test
@@ -139,7 +142,8 @@ class OffsetIndexLookupTest {
     Mutants.all(
         intact,
         mutant -> {
-          try (OffsetIndexLookup lookup = OffsetIndexLookup.open(write(mutant))) {
+          try (OffsetIndexLookup lookup =
+              OffsetIndexLookup.open(EvidenceView.shared(), write(mutant))) {
             for (int offset : new int[] {0, 6, 500, 945, 980, 100_000, Integer.MAX_VALUE}) {
               Optional<OffsetIndexEntry> floor = lookup.floor(offset);
               floor.ifPresent(

@@ -20,6 +20,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.EpochEntry;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 class PartitionDirectoryTest {
@@ -169,10 +170,14 @@ class PartitionDirectoryTest {
     LogFile file = list().producerSnapshots().get(0);
     assertEquals(
         DamageKind.TRUNCATED,
-        PartitionDirectory.readProducerSnapshot(file).damages().get(0).kind());
+        PartitionDirectory.readProducerSnapshot(EvidenceView.shared(), file)
+            .damages()
+            .get(0)
+            .kind());
     Files.delete(file.path());
     assertEquals(
-        SmallFile.Presence.VANISHED, PartitionDirectory.readProducerSnapshot(file).presence());
+        SmallFile.Presence.VANISHED,
+        PartitionDirectory.readProducerSnapshot(EvidenceView.shared(), file).presence());
   }
 
   @Test
@@ -189,13 +194,13 @@ class PartitionDirectoryTest {
   void aFileThatGoesAfterTheListingHasVanished() throws IOException {
     PartitionDirectory directory = list();
     LogFile log = directory.segments().get(0).log();
-    try (ReadOnlyFile open = log.open().orElseThrow()) {
+    try (ReadOnlyFile open = log.open(EvidenceView.shared()).orElseThrow()) {
       assertEquals(log.path(), open.path());
     }
     Files.delete(path.resolve("partition.metadata"));
     Files.delete(log.path());
     assertEquals(SmallFile.Presence.VANISHED, directory.partitionMetadata().presence());
-    assertEquals(Optional.empty(), log.open());
+    assertEquals(Optional.empty(), log.open(EvidenceView.shared()));
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.DamageKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.OffsetIndexEntry;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -89,7 +90,7 @@ class IndexesWrittenByKafkaTest {
       kafka.append(BASE_OFFSET + 40, 110);
       var decoded = OffsetIndex.read(file);
       assertEquals(DamageKind.ORDER, decoded.damages().get(0).kind());
-      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(file)) {
+      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), file)) {
         assertEquals(Optional.empty(), lookup.floor(50));
         assertEquals(Optional.of(new OffsetIndexEntry(10, 100)), lookup.floor(39));
       }

@@ -30,6 +30,7 @@ import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.OffsetIndexEntry;
@@ -59,7 +60,7 @@ final class KafkaOracle {
     try (var theirs =
             new org.apache.kafka.storage.internals.log.OffsetIndex(
                 copy(file).toFile(), baseOffset, -1, false);
-        OffsetIndexLookup lookup = OffsetIndexLookup.open(file)) {
+        OffsetIndexLookup lookup = OffsetIndexLookup.open(EvidenceView.shared(), file)) {
       assertEquals(theirs.entries(), ours.entryCount() + ours.preallocatedCount());
       assertEquals(ours.entryCount(), lookup.entryCount());
       assertEquals(ours.preallocatedCount(), lookup.preallocatedCount());

@@ -30,7 +30,9 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -117,15 +119,22 @@ class StateScheduleTest {
                           List.of(),
                           findings,
                           0,
+                          0,
                           null,
-                          List.of())),
+                          List.of(),
+                          List.of(),
+                          TouchedTransactions.NONE,
+                          null,
+                          PartitionBackground.NONE)),
                   Collections.nCopies(3, folder))));
       shared.changeNow(state -> {});
     }
 
     StateSummary finish() throws IOException {
       return schedule
-          .finish(new ComparisonReport(Verdict.CONSISTENT, List.of(), List.of(), List.of()))
+          .finish(
+              new ComparisonReport(
+                  Verdict.CONSISTENT, List.of(), List.of(), List.of(), 0, List.of(), List.of()))
           .selected();
     }
   }

@@ -4,6 +4,7 @@ import static org.logdiff.fuzz.Laws.require;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.index.TimeIndex;
@@ -24,8 +25,8 @@ public final class Indexes {
       TransactionIndex.layout(input, 0);
     }
     Path file = Scratch.write("index", input);
-    try (OffsetIndexLookup offsets = OffsetIndexLookup.open(file);
-        TimeIndexLookup times = TimeIndexLookup.open(file)) {
+    try (OffsetIndexLookup offsets = OffsetIndexLookup.open(EvidenceView.shared(), file);
+        TimeIndexLookup times = TimeIndexLookup.open(EvidenceView.shared(), file)) {
       offsets.entries(0, ASKED);
       require(
           offsets.floor(ASKED).stream().allMatch(entry -> entry.relativeOffset() <= ASKED)

@@ -298,11 +298,6 @@ public record Target(
             });
   }
 
-  /** Any replica stands for all if the action is about no single one. */
-  public AssessedReplica replicaOrFirst() {
-    return replica == null ? assessment.replicas().get(0) : replica;
-  }
-
   private static boolean mayBeReadAsFollower(Assessment assessment, String replica) {
     return assessment
         .replica(replica)

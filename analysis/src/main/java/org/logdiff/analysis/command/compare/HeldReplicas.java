@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.replica.request.RequestResolver;
@@ -42,24 +41,9 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
       Path logDir,
       OptionalLong storedLogStart) {}
 
-  /**
-   * Looks at directories.
-   *
-   * @param directories as of a {@link ComparisonRequest}; one is enough
-   */
-  public static HeldReplicas of(List<List<Path>> directories) {
-    return of(EvidenceView.shared(), directories);
-  }
-
   /** As {@link #of(List)}, in the view of a run. */
   public static HeldReplicas of(EvidenceView view, List<List<Path>> directories) {
     return of(view, directories, BrokerNames.STORED);
-  }
-
-  /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
-  public static HeldReplicas of(List<List<Path>> directories, BrokerNames names) {
-    return of(EvidenceView.shared(), directories, names);
   }
 
   /** As {@link #of(List, BrokerNames)}, in the view of a run. */

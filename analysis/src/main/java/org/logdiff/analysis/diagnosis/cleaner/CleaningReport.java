@@ -39,68 +39,6 @@ public record CleaningReport(
     List<Reason> obstacles,
     OptionalLong expiredBelowOffset) {
 
-  /** One in which no record has expired. */
-  public CleaningReport(
-      Optional<String> partition,
-      Optional<CleanedReplica> replica,
-      long atMs,
-      CleanerProfile profile,
-      boolean isProfileKnown,
-      List<ConfigValue> config,
-      List<PassResult> passes,
-      List<ListedBatch> listed,
-      long notListed,
-      Optional<Explanation> explanation,
-      List<String> failures,
-      List<NotExamined> notExamined,
-      List<Reason> obstacles) {
-    this(
-        partition,
-        replica,
-        atMs,
-        profile,
-        isProfileKnown,
-        config,
-        passes,
-        listed,
-        notListed,
-        explanation,
-        failures,
-        notExamined,
-        obstacles,
-        OptionalLong.empty());
-  }
-
-  /** One without obstacles. */
-  public CleaningReport(
-      Optional<String> partition,
-      Optional<CleanedReplica> replica,
-      long atMs,
-      CleanerProfile profile,
-      boolean isProfileKnown,
-      List<ConfigValue> config,
-      List<PassResult> passes,
-      List<ListedBatch> listed,
-      long notListed,
-      Optional<Explanation> explanation,
-      List<String> failures,
-      List<NotExamined> notExamined) {
-    this(
-        partition,
-        replica,
-        atMs,
-        profile,
-        isProfileKnown,
-        config,
-        passes,
-        listed,
-        notListed,
-        explanation,
-        failures,
-        notExamined,
-        List.of());
-  }
-
   public CleaningReport {
     obstacles = List.copyOf(obstacles);
     config = List.copyOf(config);
@@ -138,33 +76,7 @@ public record CleaningReport(
       int segments,
       long bytes,
       int activeProducers,
-      OptionalLong remoteStartOffset) {
-    /** Without tiered storage. */
-    public CleanedReplica(
-        String name,
-        Path directory,
-        Optional<Integer> nodeId,
-        long logStartOffset,
-        long logEndOffset,
-        long lastStableOffset,
-        Optional<Long> checkpoint,
-        int segments,
-        long bytes,
-        int activeProducers) {
-      this(
-          name,
-          directory,
-          nodeId,
-          logStartOffset,
-          logEndOffset,
-          lastStableOffset,
-          checkpoint,
-          segments,
-          bytes,
-          activeProducers,
-          OptionalLong.empty());
-    }
-  }
+      OptionalLong remoteStartOffset) {}
 
   /** Whether retention deletes an offset of the log, whatever a pass decides. */
   public boolean hasExpired(long offset) {

@@ -21,9 +21,4 @@ public record DescribedPartition(
     isr = List.copyOf(isr);
     elr = List.copyOf(elr);
   }
-
-  /** Without an ELR and a time. */
-  public DescribedPartition(int leader, List<Integer> replicas, List<Integer> isr) {
-    this(leader, replicas, isr, List.of(), null);
-  }
 }

@@ -96,14 +96,6 @@ public final class TopicConfiguration {
 
   /**
    * @param topic of which the metadata knows; empty if it does not know it
-   */
-  public static TopicConfiguration of(
-      GivenConfig given, ClusterMetadataLog metadata, Optional<TopicHistory> topic) {
-    return of(topic.map(TopicHistory::name).orElse(""), given, metadata, topic, false);
-  }
-
-  /**
-   * @param topic of which the metadata knows; empty if it does not know it
    * @param wasCleaned whether a {@code cleaner-offset-checkpoint} has an entry for one of its
    *     partitions
    */

@@ -60,33 +60,6 @@ public record FetchManifest(
     stateIsrs = stateIsrs == null ? List.of() : List.copyOf(stateIsrs);
   }
 
-  /** Of a broker that shows no operator. */
-  public FetchManifest(
-      int version,
-      String clusterId,
-      int nodeId,
-      long collectedAtMs,
-      Map<String, Integer> features,
-      Map<String, Settings> topics,
-      Map<String, Partition> partitions,
-      List<Note> notes,
-      List<String> topicsInNotes) {
-    this(
-        version,
-        clusterId,
-        nodeId,
-        collectedAtMs,
-        features,
-        topics,
-        partitions,
-        notes,
-        topicsInNotes,
-        null,
-        null,
-        null,
-        List.of());
-  }
-
   /** The notes for a report. Any word of a note without marks may be a name. */
   public List<Note> shownNotes() {
     return markedNotes != null

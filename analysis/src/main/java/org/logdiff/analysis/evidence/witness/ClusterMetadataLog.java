@@ -93,40 +93,15 @@ public final class ClusterMetadataLog {
             .orElse(topic -> false);
   }
 
-  /**
-   * Reads what log dirs say of some topics, by name; streams through one copy of the log. The copy
-   * of a broker on ZooKeeper is not read.
-   */
-  public static ClusterMetadataLog read(List<Path> logDirs, Set<String> topics) {
-    return read(EvidenceView.shared(), logDirs, topics);
-  }
-
   /** As {@link #read(List, Set)}, in the view of a run. */
   public static ClusterMetadataLog read(EvidenceView view, List<Path> logDirs, Set<String> topics) {
     return read(view, logDirs, topics, false);
-  }
-
-  /**
-   * As above.
-   *
-   * @param isMigrating whether to read the copies of brokers on ZooKeeper too. A migration that was
-   *     rolled back leaves them stale (KAFKA-16463).
-   */
-  public static ClusterMetadataLog read(
-      List<Path> logDirs, Set<String> topics, boolean isMigrating) {
-    return read(EvidenceView.shared(), logDirs, topics, isMigrating);
   }
 
   /** As {@link #read(List, Set, boolean)}, in the view of a run. */
   public static ClusterMetadataLog read(
       EvidenceView view, List<Path> logDirs, Set<String> topics, boolean isMigrating) {
     return readMatching(view, logDirs, topics::contains, isMigrating);
-  }
-
-  /** As above, for the topics whose names pass a test. */
-  public static ClusterMetadataLog readMatching(
-      List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
-    return readMatching(EvidenceView.shared(), logDirs, topics, isMigrating);
   }
 
   /** As {@link #readMatching(List, Predicate, boolean)}, in the view of a run. */
@@ -365,11 +340,6 @@ public final class ClusterMetadataLog {
                     .filter(history -> history.last().replicas().contains(nodeId))
                     .map(history -> new TopicPartition(topic.name(), history.partition())))
         .toList();
-  }
-
-  /** When a replica was out of the ISR. */
-  public List<Absence> absences(TopicPartition partition, int nodeId) {
-    return partition(partition).map(history -> history.absences(nodeId)).orElse(List.of());
   }
 
   /**

@@ -52,16 +52,6 @@ public final class GroupLogs {
     }
   }
 
-  /**
-   * Lists them.
-   *
-   * @param logDirs the brokers' names by log dir
-   * @param notes takes what cannot be read
-   */
-  public GroupLogs(Map<Path, String> logDirs, List<NotExamined> notes) {
-    this(EvidenceView.shared(), logDirs, notes);
-  }
-
   /** As {@link #GroupLogs(Map, List)}, in the view of a run. */
   public GroupLogs(EvidenceView view, Map<Path, String> logDirs, List<NotExamined> notes) {
     this.view = view;
@@ -96,15 +86,6 @@ public final class GroupLogs {
   /** Of all copies. */
   public long sizeBytes() {
     return copies.values().stream().flatMap(List::stream).mapToLong(Copy::sizeBytes).sum();
-  }
-
-  /**
-   * Streams through one copy of each; a group's positions come in their order.
-   *
-   * @param sinks by partition, as in {@code foo-0}, and for share groups as in {@code TOPIC_ID:0}
-   */
-  public void read(Map<String, Consumer<GroupPosition>> sinks) {
-    readInto(sinks::get);
   }
 
   /** The same with a function, which returns null for a partition that is not wanted. */

@@ -62,56 +62,6 @@ public record PartitionEvent(
         List.of());
   }
 
-  /** Without a partition epoch. */
-  public PartitionEvent(
-      Kind kind,
-      RecordPoint at,
-      int leader,
-      int leaderEpoch,
-      List<Integer> replicas,
-      List<Integer> isr,
-      boolean isUnclean,
-      List<Integer> eligibleLeaderReplicas,
-      List<KafkaUuid> directories) {
-    this(
-        kind,
-        at,
-        leader,
-        leaderEpoch,
-        replicas,
-        isr,
-        isUnclean,
-        eligibleLeaderReplicas,
-        directories,
-        -1);
-  }
-
-  /** Without directories. */
-  public PartitionEvent(
-      Kind kind,
-      RecordPoint at,
-      int leader,
-      int leaderEpoch,
-      List<Integer> replicas,
-      List<Integer> isr,
-      boolean isUnclean,
-      List<Integer> eligibleLeaderReplicas) {
-    this(
-        kind, at, leader, leaderEpoch, replicas, isr, isUnclean, eligibleLeaderReplicas, List.of());
-  }
-
-  /** Without eligible leader replicas. */
-  public PartitionEvent(
-      Kind kind,
-      RecordPoint at,
-      int leader,
-      int leaderEpoch,
-      List<Integer> replicas,
-      List<Integer> isr,
-      boolean isUnclean) {
-    this(kind, at, leader, leaderEpoch, replicas, isr, isUnclean, List.of());
-  }
-
   /** What the record is. */
   public enum Kind {
     CREATED,

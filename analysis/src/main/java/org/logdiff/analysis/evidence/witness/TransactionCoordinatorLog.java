@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.evidence.witness.alignment.DataInLog;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
@@ -43,28 +42,10 @@ public final class TransactionCoordinatorLog {
     this.histories = histories;
   }
 
-  /**
-   * Reads what log dirs say of some producer ids. The entries of a long log are read at the first
-   * question about their producer, so the files must stay until then.
-   */
-  public static TransactionCoordinatorLog read(List<Path> logDirs, LongPredicate isAskedFor) {
-    return read(EvidenceView.shared(), logDirs, isAskedFor);
-  }
-
   /** As {@link #read(List, LongPredicate)}, in the view of a run. */
   public static TransactionCoordinatorLog read(
       EvidenceView view, List<Path> logDirs, LongPredicate isAskedFor) {
     return read(view, logDirs, isAskedFor, state -> {});
-  }
-
-  /**
-   * The same, for a caller that wants a summary of all other producers from the same pass.
-   *
-   * @param observer gets every state at least once, one segment after the other
-   */
-  public static TransactionCoordinatorLog read(
-      List<Path> logDirs, LongPredicate isAskedFor, Consumer<TransactionLogRecord.State> observer) {
-    return read(EvidenceView.shared(), logDirs, isAskedFor, observer);
   }
 
   /** As {@link #read(List, LongPredicate, Consumer)}, in the view of a run. */
@@ -89,11 +70,6 @@ public final class TransactionCoordinatorLog {
       int threads) {
     StateTopic topic = new StateTopic(view, logDirs, isAskedFor, observers, threads);
     return new TransactionCoordinatorLog(topic, new KeptHistories(topic::historyOf));
-  }
-
-  /** Reads what log dirs say of all producer ids, several partitions of the topic at once. */
-  public static TransactionCoordinatorLog readAll(List<Path> logDirs, int threads) {
-    return readAll(EvidenceView.shared(), logDirs, threads);
   }
 
   /** As {@link #readAll(List, int)}, in the view of a run. */
@@ -136,21 +112,6 @@ public final class TransactionCoordinatorLog {
     return history == null ? -1 : history.currentAsOfMs();
   }
 
-  /**
-   * The time of the newest record in the whole topic; -1 if one of its partitions is missing or
-   * damaged. Other partitions may have been copied much earlier.
-   *
-   * @param partitions how many the topic has
-   */
-  public long wholeTopicAsOfMs(int partitions) {
-    Map<Integer, StateCoverage> coverage = topic.coverage();
-    return notes().isEmpty()
-            && coverage.size() == partitions
-            && IntStream.range(0, partitions).allMatch(coverage::containsKey)
-        ? coverage.values().stream().mapToLong(StateCoverage::asOfMs).max().orElse(-1)
-        : -1;
-  }
-
   /** By the number of each partition of the topic that a log dir has. */
   @SuppressWarnings("exports")
   public Map<Integer, StateCoverage> coverage() {
@@ -171,15 +132,6 @@ public final class TransactionCoordinatorLog {
   public boolean isConsistent(long producerId) {
     ProducerHistory history = history(producerId);
     return history == null || history.isConsistent();
-  }
-
-  /**
-   * The earliest entry about a producer id after which none is missing. Compaction removes a
-   * transactional id's entries from the oldest on.
-   */
-  public Optional<CoordinatorEntry> firstOfUnbrokenEntries(long producerId) {
-    return Optional.ofNullable(history(producerId))
-        .flatMap(history -> history.entries().stream().skip(history.outdatedEntries()).findFirst());
   }
 
   /** Whether nothing at all is known of the producer ids that were asked for. */

@@ -18,11 +18,6 @@ public record CoordinatorStatement(
     CoordinatorEntry lastEntry,
     Optional<CoordinatorOutcome> outcome,
     Optional<Long> markerBeforeData) {
-  /** Of data that did not come late. */
-  public CoordinatorStatement(
-      long producerId, CoordinatorEntry lastEntry, Optional<CoordinatorOutcome> outcome) {
-    this(producerId, lastEntry, outcome, Optional.empty());
-  }
 
   /**
    * Whether the last entry shows that a transaction of the producer has ended, in whichever way.

@@ -27,31 +27,4 @@ public record ListedReplica(
     OptionalLong storedHighWatermark,
     int segments,
     long bytes,
-    OptionalLong remoteStartOffset) {
-
-  /** Without tiered storage. */
-  public ListedReplica(
-      String name,
-      Path directory,
-      Optional<Integer> nodeId,
-      long logStartOffset,
-      long logEndOffset,
-      long lastStableOffset,
-      OptionalLong consumersStopAt,
-      OptionalLong storedHighWatermark,
-      int segments,
-      long bytes) {
-    this(
-        name,
-        directory,
-        nodeId,
-        logStartOffset,
-        logEndOffset,
-        lastStableOffset,
-        consumersStopAt,
-        storedHighWatermark,
-        segments,
-        bytes,
-        OptionalLong.empty());
-  }
-}
+    OptionalLong remoteStartOffset) {}

@@ -28,25 +28,6 @@ public record ReplicaTransactions(
   }
 
   /**
-   * Reads the log twice: for what is open at its end, and for what consumers see up to there.
-   *
-   * @param listed how many ended transactions are kept
-   * @param bytesRead told of bytes that were read, twice the log in all
-   * @param notes takes what was not decoded
-   * @throws IOException if the medium fails
-   * @hidden takes a type that is not exported
-   */
-  public static ReplicaTransactions of(
-      Replica replica,
-      TransactionFilter filter,
-      int listed,
-      LongConsumer bytesRead,
-      List<NotExamined> notes)
-      throws IOException {
-    return of(replica, filter, listed, bytesRead, new TransactionPass(replica, false), notes);
-  }
-
-  /**
    * The same, and gives every batch to a pass of the caller's.
    *
    * @hidden takes types that are not exported

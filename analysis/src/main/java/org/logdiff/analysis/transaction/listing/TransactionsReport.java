@@ -34,89 +34,12 @@ public record TransactionsReport(
     Optional<SiblingStatement> sibling,
     Placement placement,
     Fates fates) {
-  /** Without the outlook of the open transactions. */
-  public TransactionsReport(
-      Optional<String> partition,
-      Optional<ListedReplica> replica,
-      Optional<Totals> totals,
-      List<ListedTransaction> transactions,
-      long notListed,
-      Optional<Standstill> standstill,
-      List<CoordinatorStatement> coordinator,
-      List<String> failures,
-      List<NotExamined> notExamined,
-      Optional<SiblingStatement> sibling,
-      Placement placement) {
-    this(
-        partition,
-        replica,
-        totals,
-        transactions,
-        notListed,
-        standstill,
-        coordinator,
-        failures,
-        notExamined,
-        sibling,
-        placement,
-        Fates.NONE);
-  }
-
-  /** Without a word of other partitions. */
-  public TransactionsReport(
-      Optional<String> partition,
-      Optional<ListedReplica> replica,
-      Optional<Totals> totals,
-      List<ListedTransaction> transactions,
-      long notListed,
-      Optional<Standstill> standstill,
-      List<CoordinatorStatement> coordinator,
-      List<String> failures,
-      List<NotExamined> notExamined) {
-    this(
-        partition,
-        replica,
-        totals,
-        transactions,
-        notListed,
-        standstill,
-        coordinator,
-        failures,
-        notExamined,
-        Optional.empty());
-  }
 
   public TransactionsReport {
     transactions = List.copyOf(transactions);
     coordinator = List.copyOf(coordinator);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
-  }
-
-  /** Without knowing where the cluster has the partition. */
-  public TransactionsReport(
-      Optional<String> partition,
-      Optional<ListedReplica> replica,
-      Optional<Totals> totals,
-      List<ListedTransaction> transactions,
-      long notListed,
-      Optional<Standstill> standstill,
-      List<CoordinatorStatement> coordinator,
-      List<String> failures,
-      List<NotExamined> notExamined,
-      Optional<SiblingStatement> sibling) {
-    this(
-        partition,
-        replica,
-        totals,
-        transactions,
-        notListed,
-        standstill,
-        coordinator,
-        failures,
-        notExamined,
-        sibling,
-        Placement.UNKNOWN);
   }
 
   /** Whether something that was asked for could not be done, or may be wrong. */

@@ -25,16 +25,6 @@ public record WholeTransaction(
     parts = List.copyOf(parts);
   }
 
-  public WholeTransaction(
-      long producerId,
-      int producerEpoch,
-      Outcome outcome,
-      Long endedMs,
-      boolean isByEpoch,
-      List<Part> parts) {
-    this(producerId, producerEpoch, outcome, endedMs, isByEpoch, parts, false);
-  }
-
   /**
    * What one replica has.
    *

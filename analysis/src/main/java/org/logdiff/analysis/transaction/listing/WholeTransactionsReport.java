@@ -18,14 +18,6 @@ public record WholeTransactionsReport(
     List<String> failures,
     List<NotExamined> notExamined,
     WholeFates fates) {
-  /** Without outlooks and causes. */
-  public WholeTransactionsReport(
-      List<WholeTransaction> transactions,
-      long notListed,
-      List<String> failures,
-      List<NotExamined> notExamined) {
-    this(transactions, notListed, failures, notExamined, WholeFates.NONE);
-  }
 
   public WholeTransactionsReport {
     transactions = List.copyOf(transactions);

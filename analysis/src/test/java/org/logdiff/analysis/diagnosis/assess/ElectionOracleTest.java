@@ -29,6 +29,7 @@ import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Holds {@link Election} against Kafka's own builder, through random stops, starts and elections.
@@ -85,7 +86,7 @@ class ElectionOracleTest {
     Election.Rules rules =
         Election.of(
                 new TopicPartition("foo", 1),
-                ClusterMetadataLog.read(List.of(logDir), Set.of("foo")),
+                ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of("foo")),
                 GivenConfig.NONE)
             .orElseThrow()
             .rules();

@@ -218,7 +218,8 @@ public final class StatedPartition {
               1,
               logBytes,
               0,
-              offsets[1] < end ? new BeyondStable(1, 1, 1) : null));
+              offsets[1] < end ? new BeyondStable(1, 1, 1) : null,
+              null));
     }
     return replicas;
   }

@@ -43,7 +43,9 @@ public final class CheckedReplica {
                   new BrokerCopies(
                       EvidenceView.shared(),
                       List.of(logDirPath),
-                      () -> ClusterMetadataLog.read(List.of(logDirPath), Set.of())));
+                      () ->
+                          ClusterMetadataLog.read(
+                              EvidenceView.shared(), List.of(logDirPath), Set.of())));
           return TransactionChecks.of(
               findings,
               (open, replay) ->
@@ -54,7 +56,8 @@ public final class CheckedReplica {
                           logDirPath.resolve(partition),
                           name),
                       findings.context().replica(),
-                      ClusterMetadataLog.read(List.of(logDirPath), Set.of(name.topic())),
+                      ClusterMetadataLog.read(
+                          EvidenceView.shared(), List.of(logDirPath), Set.of(name.topic())),
                       open,
                       replay));
         });

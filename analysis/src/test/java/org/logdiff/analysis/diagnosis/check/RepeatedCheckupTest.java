@@ -131,7 +131,8 @@ class RepeatedCheckupTest {
               .toFinding());
     }
     ReplicaSummary replica =
-        new ReplicaSummary("kafka1", Path.of("foo-0"), 1, 0L, 9L, null, 9L, null, 1, 1L, 0L, null);
+        new ReplicaSummary(
+            "kafka1", Path.of("foo-0"), 1, 0L, 9L, null, 9L, null, 1, 1L, 0L, null, null);
     return new CheckedPartition("foo-0", null, replica, findings, 0, List.of());
   }
 

@@ -17,6 +17,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.TransactionIndex;
 
@@ -171,7 +172,9 @@ final class AllPasses {
             new CleanerReplay(config, CleanerProfile.V4_4, bytes -> {})
                 .pass(state, nowMs, PassListener.NOBODY, new SegmentFilesOutput(output));
         if (pass.isPass()) {
-          state = LogStateReader.after(state, pass, output, reopened).withoutCheckpoint();
+          state =
+              LogStateReader.after(EvidenceView.shared(), state, pass, output, reopened)
+                  .withoutCheckpoint();
         }
       }
       return records(state.segments().stream().map(segment -> segment.log().path()).toList());

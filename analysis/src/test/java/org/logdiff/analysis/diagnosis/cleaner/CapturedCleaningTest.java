@@ -23,6 +23,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -78,7 +79,7 @@ class CapturedCleaningTest {
             new CleanerReplay(config, CleanerProfile.V4_4, bytes -> {})
                 .pass(state, nowMs, PassListener.NOBODY, new SegmentFilesOutput(output));
         if (pass.isPass()) {
-          state = LogStateReader.after(state, pass, output, reopened);
+          state = LogStateReader.after(EvidenceView.shared(), state, pass, output, reopened);
         }
       }
       return values(state.segments().stream().map(segment -> segment.log().path()).toList());

@@ -21,6 +21,7 @@ import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Samples;
 
@@ -86,7 +87,7 @@ class CapturedPassesTest {
               .pass(state, passedMs, met, new SegmentFilesOutput(ours));
       assertTrue(pass.isPass());
       assertEquals(cleaned.cleanedTo().orElseThrow(), pass.cleanedTo(), "checkpoint");
-      LogState predicted = LogStateReader.after(state, pass, ours, reopened);
+      LogState predicted = LogStateReader.after(EvidenceView.shared(), state, pass, ours, reopened);
       assertEquals(
           cleaned.segments().stream().map(segment -> segment.baseOffset()).toList(),
           predicted.segments().stream().map(LogSegment::baseOffset).toList(),

@@ -22,6 +22,7 @@ import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.replica.SmallFiles;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /**
@@ -86,7 +87,7 @@ final class ComparedPasses {
               where + ": checkpoint");
           if (pass.isPass()) {
             passes++;
-            state = LogStateReader.after(state, pass, ours, reopened);
+            state = LogStateReader.after(EvidenceView.shared(), state, pass, ours, reopened);
             if (!compare(where, copy.resolve(partition.toString()), pass, ours, state)) {
               // What comes depends on the sizes of segments.
               return;

@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A value that a replica has which was in sync all the time was never deleted. */
 class UndeletedValuesTest {
@@ -115,7 +116,7 @@ class UndeletedValuesTest {
             .toList());
     assertEquals(
         List.of("copy-again", "copy-again"),
-        Comparison.resultOf(whole).plan().actions().stream()
+        Comparison.resultOf(EvidenceView.shared(), whole).plan().actions().stream()
             .map(each -> each.type().id())
             .toList());
   }

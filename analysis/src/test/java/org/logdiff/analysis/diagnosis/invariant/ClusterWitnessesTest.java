@@ -19,6 +19,7 @@ import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** Broker 1 has a directory of foo-0, which is assigned to broker 2. */
@@ -57,7 +58,9 @@ class ClusterWitnessesTest {
           new ClusterWitnesses.Node(id, List.of(LogDirectory.list(logDir(id)).orElseThrow())));
     }
     return new ClusterWitnesses(
-            ClusterMetadataLog.read(List.of(logDir(1)), Set.of("foo")), nodes, 2)
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir(1)), Set.of("foo")),
+            nodes,
+            2)
         .misplaced(broker).values().stream().map(Contradiction::doubted).toList();
   }
 

@@ -58,7 +58,7 @@ class MisplacedGroupsTest {
     return MisplacedGroups.in(
             EvidenceView.shared(),
             Map.of(logDir, "kafka1"),
-            ClusterMetadataLog.read(List.of(logDir), Set.of(TOPIC)),
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of(TOPIC)),
             GivenConfig.NONE)
         .values()
         .stream()
@@ -100,7 +100,8 @@ class MisplacedGroupsTest {
         .at(5000)
         .registers(3)
         .writeTo(logDir);
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(List.of(logDir), Set.of(TOPIC));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of(TOPIC));
 
     assertTrue(
         MisplacedGroups.unreadBeforeStart(metadata, 1, Set.of()).orElseThrow().leavesVerdictOpen());

@@ -140,7 +140,8 @@ class EventTableTest {
       TransactionLedger ledger =
           new TransactionLedger(
               indexed(events),
-              java.util.Collections.nCopies(REPLICAS, new ReplicaRange(0, end, false, List.of())),
+              java.util.Collections.nCopies(
+                  REPLICAS, new ReplicaRange(0, end, false, List.of(), false)),
               OffsetRanges.coveringAll(1),
               DeletedBatches.NONE,
               CoordinatorWord.SILENT,

@@ -49,7 +49,8 @@ class PlainEndsTest {
     long end = events.get(events.size() - 1).lastOffset() + 1;
     List<ReplicaRange> ranges = new ArrayList<>();
     for (int r = 0; r < REPLICAS; r++) {
-      ranges.add(new ReplicaRange(random.nextInt(9), end - random.nextInt(9), false, List.of()));
+      ranges.add(
+          new ReplicaRange(random.nextInt(9), end - random.nextInt(9), false, List.of(), false));
     }
     long[] cleanedTo = random.longs(REPLICAS, 0, end / 2).toArray();
     TransactionLedger ledger =

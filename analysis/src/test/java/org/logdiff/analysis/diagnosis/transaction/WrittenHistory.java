@@ -158,7 +158,8 @@ final class WrittenHistory {
   private List<ReplicaRange> ranges() {
     List<ReplicaRange> ranges = new ArrayList<>();
     for (int r = 0; r < replicas; r++) {
-      ranges.add(new ReplicaRange(starts[r], ends[r], false, damaged.getOrDefault(r, List.of())));
+      ranges.add(
+          new ReplicaRange(starts[r], ends[r], false, damaged.getOrDefault(r, List.of()), false));
     }
     return ranges;
   }

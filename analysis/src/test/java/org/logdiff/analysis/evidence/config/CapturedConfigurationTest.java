@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -106,7 +108,13 @@ class CapturedConfigurationTest {
   }
 
   private static TopicConfiguration configuration(Sample sample, String topic) {
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(sample.brokers(), Set.of(topic));
-    return TopicConfiguration.of(GivenConfig.NONE, metadata, metadata.topic(topic));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(EvidenceView.shared(), sample.brokers(), Set.of(topic));
+    return TopicConfiguration.of(
+        metadata.topic(topic).map(TopicHistory::name).orElse(""),
+        GivenConfig.NONE,
+        metadata,
+        metadata.topic(topic),
+        false);
   }
 }

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 /** Which of several given and stored settings counts, and how certain it is. */
 class ResolutionTest {
   private static final ClusterMetadataLog NO_METADATA =
-      ClusterMetadataLog.read(List.of(), Set.of());
+      ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of());
 
   private static final String CLUSTER =
 """
@@ -47,10 +49,16 @@ Topic:bar\tPartitionCount:1\tReplicationFactor:1\tConfigs:
   @Test
   void onlyAPairWithTheTopicsKeyOverridesTheTopic() throws Exception {
     Path broker = Samples.named("lost-tombstone").broker("kafka1");
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(List.of(broker), Set.of("foo"));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(broker), Set.of("foo"));
     Function<GivenConfig, Boolean> isCompacted =
         given ->
-            TopicConfiguration.of(given, metadata, metadata.topic("foo"))
+            TopicConfiguration.of(
+                    metadata.topic("foo").map(TopicHistory::name).orElse(""),
+                    given,
+                    metadata,
+                    metadata.topic("foo"),
+                    false)
                 .last(Optional.of(1))
                 .isCompacted();
     assertTrue(isCompacted.apply(files("log.cleanup.policy=delete")));
@@ -100,7 +108,7 @@ Dynamic configs for broker 2 are:
   @Test
   void aDescriptionGivesReplicasAndIsr() throws Exception {
     assertEquals(
-        Optional.of(new DescribedPartition(3, List.of(3, 1, 2), List.of(3, 1))),
+        Optional.of(new DescribedPartition(3, List.of(3, 1, 2), List.of(3, 1), List.of(), null)),
         files(CLUSTER).described(new TopicPartition("foo", 0)));
     assertEquals(
         Optional.of(new DescribedPartition(-1, List.of(1, 2, 4), List.of(), List.of(1), null)),
@@ -180,13 +188,19 @@ kind: List
     }
     // The log has broker 1 registered in KRaft mode, as after a migration, and no broker 7.
     Files.writeString(logDir.resolve("meta.properties"), "version=0\nbroker.id=1\n");
-    assertTrue(ClusterMetadataLog.read(List.of(logDir), Set.of("foo")).topic("foo").isPresent());
+    assertTrue(
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of("foo"))
+            .topic("foo")
+            .isPresent());
     Files.writeString(logDir.resolve("meta.properties"), "version=0\nbroker.id=7\n");
-    ClusterMetadataLog unasked = ClusterMetadataLog.read(List.of(logDir), Set.of("foo"));
+    ClusterMetadataLog unasked =
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of("foo"));
     assertTrue(unasked.isSilent());
     assertTrue(unasked.notes().get(0).why().contains("on ZooKeeper"));
     assertTrue(
-        ClusterMetadataLog.read(List.of(logDir), Set.of("foo"), true).topic("foo").isPresent());
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of("foo"), true)
+            .topic("foo")
+            .isPresent());
   }
 
   @Test

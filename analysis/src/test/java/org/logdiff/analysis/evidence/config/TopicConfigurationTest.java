@@ -21,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.InternalLog;
+import org.logdiff.analysis.evidence.witness.TopicHistory;
+import org.logdiff.format.disk.EvidenceView;
 
 class TopicConfigurationTest {
   private static final int TOPIC = 2;
@@ -47,12 +49,17 @@ class TopicConfigurationTest {
       log.metadata(i, 1_000 + 10 * i, message, message.highestSupportedVersion());
     }
     log.writeTo(dir, "__cluster_metadata-0");
-    return ClusterMetadataLog.read(List.of(dir), Set.of("foo"));
+    return ClusterMetadataLog.read(EvidenceView.shared(), List.of(dir), Set.of("foo"));
   }
 
   private TopicConfiguration configuration(GivenConfig given, ApiMessage... records) {
     ClusterMetadataLog metadata = metadata(List.of(records));
-    return TopicConfiguration.of(given, metadata, metadata.topic("foo"));
+    return TopicConfiguration.of(
+        metadata.topic("foo").map(TopicHistory::name).orElse(""),
+        given,
+        metadata,
+        metadata.topic("foo"),
+        false);
   }
 
   @Test
@@ -193,9 +200,15 @@ class TopicConfigurationTest {
             .metadata(0, 2_000, new TopicRecord().setName("foo").setTopicId(new Uuid(1, 2)), 0)
             .metadata(1, 2_000, set(TOPIC, "foo", "segment.ms", "900"), 0);
     log.writeTo(dir, "__cluster_metadata-0");
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(List.of(dir), Set.of("foo"));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(dir), Set.of("foo"));
     TopicConfiguration configuration =
-        TopicConfiguration.of(GivenConfig.NONE, metadata, metadata.topic("foo"));
+        TopicConfiguration.of(
+            metadata.topic("foo").map(TopicHistory::name).orElse(""),
+            GivenConfig.NONE,
+            metadata,
+            metadata.topic("foo"),
+            false);
     assertEquals("900", segmentMs(configuration, 1, 5));
     assertEquals(List.of("2000 set for the topic"), history(configuration, 1));
   }
@@ -212,9 +225,15 @@ class TopicConfigurationTest {
     String partition = "__cluster_metadata-0";
     log.write(dir, partition, "00000000000000000500.log", log.bytes());
     snapshot.write(dir, partition, "00000000000000000500-0000000003.checkpoint", snapshot.bytes());
-    ClusterMetadataLog metadata = ClusterMetadataLog.read(List.of(dir), Set.of("foo"));
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(EvidenceView.shared(), List.of(dir), Set.of("foo"));
     TopicConfiguration configuration =
-        TopicConfiguration.of(GivenConfig.NONE, metadata, metadata.topic("foo"));
+        TopicConfiguration.of(
+            metadata.topic("foo").map(TopicHistory::name).orElse(""),
+            GivenConfig.NONE,
+            metadata,
+            metadata.topic("foo"),
+            false);
     assertEquals("900", segmentMs(configuration, 1, 5));
     assertEquals("700", segmentMs(configuration, 1, 3_000));
     assertEquals(

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -38,7 +39,8 @@ class CapturedMetadataTest {
   void configurationAndReplicasOfTheSamples(String name) throws IOException {
     Sample sample = Samples.named(name);
     JsonNode truth = new ObjectMapper().readTree(sample.directory().resolve("truth.json").toFile());
-    ClusterMetadataLog log = ClusterMetadataLog.read(sample.brokers(), Set.of("foo"));
+    ClusterMetadataLog log =
+        ClusterMetadataLog.read(EvidenceView.shared(), sample.brokers(), Set.of("foo"));
     assertEquals(List.of(), log.notes());
     assertEquals(Set.of(1, 2, 3), Set.copyOf(log.replicas(FOO)));
     for (String config : List.of("cleanup.policy", "delete.retention.ms", "segment.bytes")) {
@@ -69,9 +71,10 @@ class CapturedMetadataTest {
       })
   void absencesOfBroker2AgreeWithTheTimeline(String name) throws Exception {
     Path directory = Corpus.unpack(name, dir);
-    ClusterMetadataLog log = ClusterMetadataLog.read(Captures.brokers(directory), Set.of("foo"));
+    ClusterMetadataLog log =
+        ClusterMetadataLog.read(EvidenceView.shared(), Captures.brokers(directory), Set.of("foo"));
     assertEquals(List.of(), log.notes());
-    Absence absence = log.absences(FOO, 2).get(0);
+    Absence absence = log.partition(FOO).orElseThrow().absences(2).get(0);
     long killedMs = Captures.times(directory, "SIGKILL node 2").get(0);
     long outMs = Captures.times(directory, "ISR of foo-0 is [1, 3]").get(0);
     long backMs = Captures.times(directory, "ISR of foo-0 is [1, 2, 3]").get(0);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.evidence.witness.CoordinatorOutcome.Basis;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -37,7 +38,8 @@ class CapturedTransactionsTest {
   void theCoordinatorsWordIsTheTruth(String name) throws IOException {
     Sample sample = Samples.named(name);
     JsonNode truth = new ObjectMapper().readTree(sample.directory().resolve("truth.json").toFile());
-    TransactionCoordinatorLog log = TransactionCoordinatorLog.read(sample.brokers(), id -> true);
+    TransactionCoordinatorLog log =
+        TransactionCoordinatorLog.read(EvidenceView.shared(), sample.brokers(), id -> true);
     assertEquals(List.of(), log.notes());
     boolean isProtocol2 = truth.get("transactionVersion").asInt() == 2;
     for (JsonNode txn : truth.get("transactions")) {
@@ -98,7 +100,8 @@ class CapturedTransactionsTest {
       throws IOException {
     Sample sample = Samples.named(name);
     JsonNode truth = new ObjectMapper().readTree(sample.directory().resolve("truth.json").toFile());
-    TransactionCoordinatorLog log = TransactionCoordinatorLog.read(sample.brokers(), id -> true);
+    TransactionCoordinatorLog log =
+        TransactionCoordinatorLog.read(EvidenceView.shared(), sample.brokers(), id -> true);
     CoordinatorOutcome said = ask(log, truth, truth.get("transactions").get(0)).orElseThrow();
     assertEquals(outcome, said.isCommit() ? "COMMIT" : "ABORT");
     assertEquals(basis, said.basis());
@@ -117,7 +120,8 @@ class CapturedTransactionsTest {
       throws Exception {
     Path directory = Corpus.unpack(name, dir);
     TransactionCoordinatorLog log =
-        TransactionCoordinatorLog.read(Captures.brokers(directory), id -> id == producerId);
+        TransactionCoordinatorLog.read(
+            EvidenceView.shared(), Captures.brokers(directory), id -> id == producerId);
     CoordinatorOutcome said = log.outcomeOf(producerId, (short) 0, -1, -1, FOO).orElseThrow();
     assertEquals(isCommit, said.isCommit());
     assertEquals(Basis.ONLY_TRANSACTION, said.basis());

@@ -108,7 +108,9 @@ class ClusterMetadataLogTest {
 
   private ClusterMetadataLog read() {
     return ClusterMetadataLog.read(
-        List.of(dir.resolve("kafka1"), dir.resolve("kafka2")), Set.of("foo"));
+        EvidenceView.shared(),
+        List.of(dir.resolve("kafka1"), dir.resolve("kafka2")),
+        Set.of("foo"));
   }
 
   @Test
@@ -207,16 +209,16 @@ class ClusterMetadataLogTest {
   void absences() {
     ClusterMetadataLog log =
         read(withTopic().write(isr(1, 3), isr(1), isr(1, 2), isr(1, 2, 3), isr(1, 3)));
-    List<Absence> ofTwo = log.absences(FOO, 2);
+    List<Absence> ofTwo = log.partition(FOO).orElseThrow().absences(2);
     assertEquals(2, ofTwo.size());
     assertEquals(1_020, ofTwo.get(0).leftMs());
     assertEquals(OptionalLong.of(1_040), ofTwo.get(0).rejoinedMs());
     assertFalse(ofTwo.get(0).isLeftBefore());
     assertEquals(1_060, ofTwo.get(1).leftMs());
     assertEquals(OptionalLong.empty(), ofTwo.get(1).rejoinedMs());
-    assertEquals(1, log.absences(FOO, 3).size());
-    assertEquals(List.of(), log.absences(FOO, 1));
-    assertEquals(List.of(), log.absences(FOO, 4), "not a replica");
+    assertEquals(1, log.partition(FOO).orElseThrow().absences(3).size());
+    assertEquals(List.of(), log.partition(FOO).orElseThrow().absences(1));
+    assertEquals(List.of(), log.partition(FOO).orElseThrow().absences(4), "not a replica");
   }
 
   @Test
@@ -429,7 +431,7 @@ class ClusterMetadataLogTest {
     ClusterMetadataLog read = read();
     assertTrue(read.isSilent());
     assertEquals(List.of(), read.notes());
-    assertEquals(List.of(), read.absences(FOO, 1));
+    assertEquals(List.of(), read.partition(FOO).orElseThrow().absences(1));
     assertEquals(List.of(), read.replicas(FOO));
   }
 

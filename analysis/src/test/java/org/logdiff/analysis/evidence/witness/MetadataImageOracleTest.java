@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 /**
@@ -71,7 +72,7 @@ class MetadataImageOracleTest {
     Files.readAllLines(release.resolve("image.txt")).stream()
         .filter(line -> line.startsWith("topic "))
         .forEach(line -> names.add(line.split(" ", -1)[1]));
-    ClusterMetadataLog log = ClusterMetadataLog.read(List.of(logDir), names);
+    ClusterMetadataLog log = ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), names);
     assertEquals(List.of(), log.notes());
     Set<String> lines = new TreeSet<>();
     for (TopicHistory topic : log.topics()) {

@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
@@ -57,7 +58,9 @@ class OtherTrafficLawTest {
     for (Path broker : brokers) {
       traffic.addTo(broker);
     }
-    assertTrue(TransactionCoordinatorLog.readAll(brokers, 1).names(new TopicPartition("other", 0)));
+    assertTrue(
+        TransactionCoordinatorLog.readAll(EvidenceView.shared(), brokers, 1)
+            .names(new TopicPartition("other", 0)));
     assertEquals(quiet, answerOn(brokers));
   }
 

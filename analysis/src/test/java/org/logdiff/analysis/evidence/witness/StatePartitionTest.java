@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.internal.TransactionStatus;
 
@@ -45,7 +46,7 @@ class StatePartitionTest {
       ends.put(write(node, all.subList(roll, end)), end);
     }
     TransactionCoordinatorLog log =
-        TransactionCoordinatorLog.readAll(List.copyOf(ends.keySet()), 1);
+        TransactionCoordinatorLog.readAll(EvidenceView.shared(), List.copyOf(ends.keySet()), 1);
     List<CoordinatorEntry> entries =
         LongStream.range(0, PRODUCERS)
             .boxed()
@@ -80,6 +81,7 @@ class StatePartitionTest {
     List<Coordinator.Written> all = written(new Random(1), 100);
     List<TransactionLogRecord.State> decoded = new ArrayList<>();
     TransactionCoordinatorLog.read(
+        EvidenceView.shared(),
         List.of(write(1, all), write(2, all.subList(0, 90)), write(3, all)),
         any -> false,
         decoded::add);
@@ -89,7 +91,8 @@ class StatePartitionTest {
   @Test
   void aLogThatIsCutBeforeItsSuspectIsReadLeavesTheVerdictOpen() {
     List<Coordinator.Written> all = written(new Random(1), 2000);
-    TransactionCoordinatorLog log = TransactionCoordinatorLog.readAll(List.of(write(1, all)), 1);
+    TransactionCoordinatorLog log =
+        TransactionCoordinatorLog.readAll(EvidenceView.shared(), List.of(write(1, all)), 1);
     write(1, all.subList(0, 100));
     assertFalse(log.of(0).isEmpty());
     assertFalse(log.coverage().get(0).isIntact());

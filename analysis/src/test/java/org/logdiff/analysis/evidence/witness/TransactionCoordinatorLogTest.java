@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.witness.CoordinatorOutcome.Basis;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionStatus;
 import org.logdiff.samples.Effort;
 
@@ -32,7 +33,7 @@ class TransactionCoordinatorLogTest {
 
   private TransactionCoordinatorLog read(int... nodes) {
     List<Path> logDirs = Arrays.stream(nodes).mapToObj(this::broker).toList();
-    return TransactionCoordinatorLog.read(logDirs, id -> id == ID);
+    return TransactionCoordinatorLog.read(EvidenceView.shared(), logDirs, id -> id == ID);
   }
 
   private static Optional<Boolean> isCommit(TransactionCoordinatorLog log, int epoch) {
@@ -112,20 +113,11 @@ class TransactionCoordinatorLogTest {
   }
 
   @Test
-  void theWholeTopicHasATimeOnlyWithAllItsPartitions() {
-    List<Coordinator.Written> all = history().written();
-    new InternalLog().states(all).writeTo(broker(1), PARTITION);
-    new InternalLog().states(all.subList(0, 1)).writeTo(broker(2), "__transaction_state-1");
-    assertEquals(all.get(all.size() - 1).timestampMs(), read(1, 2).wholeTopicAsOfMs(2));
-    assertEquals(-1, read(1).wholeTopicAsOfMs(2));
-    assertEquals(-1, read(2).wholeTopicAsOfMs(1));
-  }
-
-  @Test
   void otherProducersAreNotKept() {
     new InternalLog().states(history().written()).writeTo(broker(1), PARTITION);
     TransactionCoordinatorLog witness =
-        TransactionCoordinatorLog.read(List.of(broker(1)), id -> id == ID + 1);
+        TransactionCoordinatorLog.read(
+            EvidenceView.shared(), List.of(broker(1)), id -> id == ID + 1);
     assertTrue(witness.isSilent());
   }
 
@@ -225,7 +217,8 @@ class TransactionCoordinatorLogTest {
           .write(broker(1), "__transaction_state-" + partition, "00000000000000000000.log", bytes);
     }
     TransactionCoordinatorLog byOne = read(1);
-    TransactionCoordinatorLog byFour = TransactionCoordinatorLog.readAll(List.of(broker(1)), 4);
+    TransactionCoordinatorLog byFour =
+        TransactionCoordinatorLog.readAll(EvidenceView.shared(), List.of(broker(1)), 4);
     assertEquals(8, byFour.notes().size());
     assertEquals(byOne.notes(), byFour.notes());
     assertEquals(byOne.of(ID), byFour.of(ID));

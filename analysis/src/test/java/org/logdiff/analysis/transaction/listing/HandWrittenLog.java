@@ -15,6 +15,7 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaOpener;
@@ -173,7 +174,12 @@ final class HandWrittenLog {
     List<String> failures = new ArrayList<>();
     try (Replica replica = ReplicaOpener.open(source, notes, failures).orElseThrow()) {
       return ReplicaTransactions.of(
-          replica, TransactionFilter.ALL, Integer.MAX_VALUE, read -> {}, notes);
+          replica,
+          TransactionFilter.ALL,
+          Integer.MAX_VALUE,
+          read -> {},
+          new TransactionPass(replica, false),
+          notes);
     }
   }
 }

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaOpener;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
@@ -130,7 +131,8 @@ class ReplicaTransactionsTest {
               .orElseThrow();
       try (Replica opened = ReplicaOpener.open(choice.source(), notes, failures).orElseThrow()) {
         ReplicaTransactions found =
-            ReplicaTransactions.of(opened, filter, listed, bytes -> {}, notes);
+            ReplicaTransactions.of(
+                opened, filter, listed, bytes -> {}, new TransactionPass(opened, false), notes);
         assertEquals(List.of(), notes);
         assertEquals(List.of(), failures);
         return found;

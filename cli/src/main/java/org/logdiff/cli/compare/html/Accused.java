@@ -77,8 +77,4 @@ final class Accused {
     }
     return ranges;
   }
-
-  boolean isEmpty() {
-    return columns.values().stream().allMatch(BitSet::isEmpty);
-  }
 }

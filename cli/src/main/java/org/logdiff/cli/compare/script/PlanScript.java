@@ -85,10 +85,6 @@ public final class PlanScript {
    */
   private record Step(int number, String title, Call call) {}
 
-  public PlanScript(ToolJson tool, RunJson run) {
-    this(tool, run, Optional.empty(), RecordDecoder.NONE, List.of());
-  }
-
   /**
    * @param stateFile of the comparison, which the script's own comparison then updates
    * @param schemaOptions give the script's own runs of logdiff the same decoder

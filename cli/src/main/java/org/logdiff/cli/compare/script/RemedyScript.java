@@ -27,10 +27,6 @@ public final class RemedyScript {
   private final Optional<Path> stateFile;
   private GivenInputs inputs = GivenInputs.UNKNOWN;
 
-  public RemedyScript(ToolJson tool, RunJson run) {
-    this(tool, run, Optional.empty());
-  }
-
   /**
    * @param stateFile of the comparison, which the script's own comparison then updates
    */

@@ -24,11 +24,6 @@ public final class Columns {
     rows.add(cells);
   }
 
-  /** The headings, and then the cells of each row. */
-  public List<List<String>> rows() {
-    return rows.stream().map(List::of).toList();
-  }
-
   /** Of the longest line. */
   public int width(Page page) {
     return Arrays.stream(widths(page)).sum() + 2 * (alignments.length() - 1);

@@ -1,6 +1,6 @@
 package org.logdiff.cli.compare.html;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,6 +20,8 @@ class AccusedTest {
             .picture(new Picture(List.of("broker 1", "broker 2"), List.of()))
             .build();
     PartitionOutline outline = new PartitionOutline(new OffsetRange(0, 9), 1, true, List.of());
-    assertTrue(new Accused(outline, List.of(disputed)).isEmpty());
+    Accused accused = new Accused(outline, List.of(disputed));
+    assertEquals(List.of(), accused.of("broker 1"));
+    assertEquals(List.of(), accused.of("broker 2"));
   }
 }

@@ -30,6 +30,7 @@ import org.logdiff.cli.PageSource;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -76,7 +77,8 @@ class HtmlReportTest {
           .timeline()
           .forEach(entry -> assertTrue(text.contains(Times.readableIn(entry.statement()))));
     }
-    for (Action action : Comparison.resultOf(report).plan().actionsAndAlternatives()) {
+    for (Action action :
+        Comparison.resultOf(EvidenceView.shared(), report).plan().actionsAndAlternatives()) {
       for (Advice.Instruction instruction : PlanWords.of(action).instructions()) {
         assertTrue(text.contains(instruction.text()), instruction.text());
         instruction.commands().forEach(command -> assertTrue(text.contains(command.text())));

@@ -35,6 +35,7 @@ import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
@@ -61,7 +62,7 @@ final class Pages {
             KeyDisclosure.of(showsKeys),
             BrokerNames.STORED)
         .provingAll(provesAll)
-        .render(Comparison.resultOf(report), page);
+        .render(Comparison.resultOf(EvidenceView.shared(), report), page);
     return page.toString();
   }
 
@@ -96,7 +97,7 @@ final class Pages {
             .producerId(1L)
             .reasoning(List.of(new Step(Confidence.OBSERVED, HOSTILE, HOSTILE)))
             .assumptions(List.of(HOSTILE))
-            .effects(List.of(new Effect(HOSTILE, HOSTILE, HOSTILE)))
+            .effects(List.of(new Effect(HOSTILE, HOSTILE, HOSTILE, List.of(HOSTILE), null)))
             .remedy(List.of(HOSTILE))
             .exhibits(
                 List.of(
@@ -115,7 +116,10 @@ final class Pages {
         Verdict.INCONSISTENT,
         List.of(partition),
         List.of(HOSTILE),
-        List.of(new NotExamined(HOSTILE, HOSTILE, HOSTILE, true)));
+        List.of(new NotExamined(HOSTILE, HOSTILE, HOSTILE, true)),
+        0,
+        List.of(),
+        List.of());
   }
 
   /** One partition with many findings, and a log that is drawn. */

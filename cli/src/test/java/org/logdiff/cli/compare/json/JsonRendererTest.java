@@ -22,7 +22,9 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.Reports;
@@ -30,6 +32,7 @@ import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 
 class JsonRendererTest {
   private static final String AWAY =
@@ -131,8 +134,13 @@ class JsonRendererTest {
             List.of(Reports.unknownReplica("kafka1")),
             List.of(Reports.bareFinding(FindingKind.TOMBSTONE_AT_RISK, Confidence.DERIVED)),
             7,
+            0,
             null,
-            List.of(new NotExamined(null, "what", "why", true)));
+            List.of(new NotExamined(null, "what", "why", true)),
+            List.of(),
+            TouchedTransactions.NONE,
+            null,
+            PartitionBackground.NONE);
     JsonNode read = parse(Reports.of(partition), true).get("partitions").get(0);
     assertEquals(
         "{\"name\":\"kafka1\",\"directory\":\"kafka1\",\"nodeId\":null,\"logStartOffset\":null,"
@@ -248,7 +256,7 @@ class JsonRendererTest {
             RUN,
             KeyDisclosure.of(showKeys),
             BrokerNames.STORED)
-        .render(Comparison.resultOf(report), out);
+        .render(Comparison.resultOf(EvidenceView.shared(), report), out);
     return out.toString();
   }
 }

@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 class JsonSizeTest {
@@ -60,6 +61,6 @@ class JsonSizeTest {
             "8"));
     ComparisonRequest request =
         new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1);
-    return Comparison.result(request, Progress.NONE).report();
+    return Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE).report();
   }
 }

@@ -4,11 +4,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.report.Coverage;
+import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -42,17 +47,32 @@ final class Compared {
               1,
               3 << 20,
               0,
+              null,
               null));
     }
     return new PartitionReport(
-            topic + "-0",
-            "id-of-" + topic,
-            Verdict.INCONSISTENT,
-            replicas,
-            findings,
-            notListed,
-            new OffsetRange(0, end),
-            List.of())
-        .withBackground(PartitionBackground.NONE.withCluster(ModelCluster.ID, List.of()));
+        topic + "-0",
+        "id-of-" + topic,
+        Verdict.INCONSISTENT,
+        replicas,
+        findings,
+        notListed,
+        0,
+        new OffsetRange(0, end),
+        List.of(),
+        List.of(),
+        TouchedTransactions.NONE,
+        null,
+        new PartitionBackground(
+            List.of(),
+            null,
+            ModelCluster.ID,
+            List.of(),
+            List.of(),
+            Coverage.NONE,
+            Premises.NONE,
+            Placement.UNKNOWN,
+            List.of(),
+            DifferingKeys.NONE));
   }
 }

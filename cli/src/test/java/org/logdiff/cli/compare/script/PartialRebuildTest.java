@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +36,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.samples.Effort;
 
@@ -257,7 +259,8 @@ class PartialRebuildTest {
   private void write(Plan plan) throws Exception {
     tools = tools == null ? new StandIns(directory, cluster) : tools;
     StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN).render(plan, script);
+    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
+        .render(plan, script);
     Files.writeString(tools.file("script"), script.toString());
   }
 

@@ -45,6 +45,7 @@ import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /** The plan's script against a model cluster: broker 2 has lost a tombstone, and is the leader. */
@@ -74,7 +75,9 @@ class PlanScriptTest {
   @BeforeEach
   void writeScript() throws Exception {
     tools = new StandIns(directory, cluster);
-    write("script", Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan());
+    write(
+        "script",
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))).plan());
   }
 
   @Test
@@ -114,7 +117,7 @@ class PlanScriptTest {
             0,
             List.of(
                 Reports.finding(FindingKind.MISSING_BEGINNING, Bytes.ofUtf8("K")).with(List.of())));
-    write("script", Comparison.resultOf(Reports.of(report)).plan());
+    write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan());
     execute();
     assertEquals("reassign 1,3,2", cluster.changes.get(0));
   }
@@ -130,7 +133,9 @@ class PlanScriptTest {
     StringWriter script = new StringWriter();
     new PlanScript(
             Compared.TOOL, Compared.RUN, Optional.of(stateFile), RecordDecoder.NONE, List.of())
-        .render(Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan(), script);
+        .render(
+            Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))).plan(),
+            script);
     Files.writeString(tools.file("script"), script.toString());
   }
 
@@ -208,7 +213,9 @@ class PlanScriptTest {
     assertTrue(foo.settings.entrySet().containsAll(CompactionPause.settings(lags).entrySet()));
 
     // The second plan knows nothing of foo.
-    write("second", Comparison.resultOf(Reports.of(lostTombstone("bar"))).plan());
+    write(
+        "second",
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("bar"))).plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out").never("still");
     assertTrue(cluster.calls.stream().anyMatch(call -> call.contains("=bar-0 --partition=foo-0")));
     assertEquals(before, cluster.state());
@@ -251,7 +258,9 @@ class PlanScriptTest {
     assertEquals(List.of(2, 1, 3), foo.replicas);
     assertTrue(cluster.calls.stream().noneMatch(call -> call.matches("logdiff compare.*bar-0.*")));
 
-    write("second", Comparison.resultOf(Reports.of(lostTombstone("bar"))).plan());
+    write(
+        "second",
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("bar"))).plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out");
     assertEquals(before, cluster.state());
   }
@@ -341,6 +350,7 @@ class PlanScriptTest {
     write(
         "script",
         Comparison.resultOf(
+                EvidenceView.shared(),
                 Reports.of(
                     report.withBackground(
                         report.background().withPlacement(Placement.UNKNOWN.underStrimzi()))))
@@ -420,6 +430,7 @@ class PlanScriptTest {
     write(
         "script",
         Comparison.resultOf(
+                EvidenceView.shared(),
                 Reports.of(report.withBackground(report.background().withPlacement(placement))))
             .plan());
     Path logDir = Files.createDirectories(tools.file("data/foo-0")).getParent();
@@ -472,7 +483,7 @@ class PlanScriptTest {
         Stream.of(lostTombstone("foo"), Compared.of("bar", 9, 0, List.of(), id -> id != 2))
             .map(each -> each.withBackground(each.background().withPlacement(placement)))
             .toArray(PartitionReport[]::new);
-    write("script", Comparison.resultOf(Reports.of(reports)).plan());
+    write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(reports)).plan());
     Path logDir = Files.createDirectories(tools.file("the data"));
     tools.environment.put("BROKER_LOG_DIR", logDir.toString());
     String rebuild = "Is broker 2 stopped?";
@@ -493,7 +504,9 @@ class PlanScriptTest {
         Reports.finding(FindingKind.UNREACHABLE_LOG_END, Bytes.ofUtf8("K")).with(List.of());
     write(
         "script",
-        Comparison.resultOf(Reports.of(Compared.of("foo", 9, 0, List.of(finding)))).plan());
+        Comparison.resultOf(
+                EvidenceView.shared(), Reports.of(Compared.of("foo", 9, 0, List.of(finding))))
+            .plan());
     for (int run = 0; run < 2; run++) {
       execute().ends(0, "These steps are left to you: 1.").never(QUESTION);
     }
@@ -506,6 +519,7 @@ class PlanScriptTest {
     write(
         "script",
         Comparison.resultOf(
+                EvidenceView.shared(),
                 Reports.of(report.withBackground(report.background().withPlacement(offline))))
             .plan());
   }
@@ -532,6 +546,7 @@ class PlanScriptTest {
     write(
         "script",
         Comparison.resultOf(
+                EvidenceView.shared(),
                 Reports.of(
                     Compared.of("foo", 9, 0, lostTombstone("foo").findings(), id -> id == 2)))
             .plan());
@@ -561,7 +576,7 @@ class PlanScriptTest {
     assertEquals(
         found("(?m)^Step (\\d+[a-z]?: .{10})", steps),
         found("(?m)^# +(\\d+[a-z]?: .{10})", top.replace(". ", ": ")));
-    Plan plan = Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan();
+    Plan plan = Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))).plan();
     assertEquals(
         IntStream.range(0, plan.steps().size())
             .boxed()
@@ -592,8 +607,9 @@ class PlanScriptTest {
   void bothScriptsPassShellcheck() throws Exception {
     assumeTrue(new ProcessBuilder("sh", "-c", "command -v shellcheck").start().waitFor() == 0);
     StringWriter remedy = new StringWriter();
-    new RemedyScript(Compared.TOOL, Compared.RUN)
-        .render(Comparison.resultOf(Reports.of(lostTombstone("foo"))), remedy);
+    new RemedyScript(Compared.TOOL, Compared.RUN, Optional.empty())
+        .render(
+            Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))), remedy);
     Path file = Files.writeString(tools.file("remedy"), remedy.toString());
     Process check =
         new ProcessBuilder("shellcheck", file.toString(), tools.file("script").toString())
@@ -619,7 +635,8 @@ class PlanScriptTest {
 
   private void write(String name, Plan plan) throws Exception {
     StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN).render(plan, script);
+    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
+        .render(plan, script);
     Files.writeString(tools.file(name), script.toString());
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -35,6 +36,7 @@ import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /** The script that writes tombstones, against a model cluster. */
@@ -131,7 +133,8 @@ class RemedyScriptTest {
         Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("a")).with(List.of());
     List<Finding> loss = List.of(example.withDetail(example.detail().with(unchecked)));
     Assessment partition =
-        Comparison.resultOf(Reports.of(Compared.of("foo", COMPARED, 0, loss)))
+        Comparison.resultOf(
+                EvidenceView.shared(), Reports.of(Compared.of("foo", COMPARED, 0, loss)))
             .partition("foo-0")
             .assessment();
     assertThrows(IllegalStateException.class, () -> new Tombstones().add(partition, loss));
@@ -327,9 +330,10 @@ class RemedyScriptTest {
         tools.file("script").toString(),
         screen.console,
         script ->
-            new RemedyScript(Compared.TOOL, Compared.RUN)
+            new RemedyScript(Compared.TOOL, Compared.RUN, Optional.empty())
                 .render(
                     Comparison.resultOf(
+                        EvidenceView.shared(),
                         Reports.of(Compared.of(topic, COMPARED, notListed, findings))),
                     script));
   }

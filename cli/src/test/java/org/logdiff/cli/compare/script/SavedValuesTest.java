@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +32,8 @@ import org.logdiff.cli.Reports;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /**
@@ -70,8 +73,8 @@ class SavedValuesTest {
     Premises stated = new Premises(List.of("only broker 2 was away"), List.of(), null);
     report = report.withBackground(report.background().withPremises(stated));
     StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN)
-        .render(Comparison.resultOf(Reports.of(report)).plan(), script);
+    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
+        .render(Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan(), script);
     Files.writeString(tools.file("script"), script.toString());
   }
 

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.Reports;
+import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /**
@@ -43,8 +46,8 @@ class SecondFailureTest {
     PartitionReport report =
         Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().with(List.of())));
     StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN)
-        .render(Comparison.resultOf(Reports.of(report)).plan(), script);
+    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
+        .render(Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan(), script);
     Files.writeString(tools.file("script"), script.toString());
   }
 

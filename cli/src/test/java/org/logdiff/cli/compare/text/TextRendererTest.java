@@ -25,11 +25,13 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.Reports;
@@ -38,6 +40,7 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 
 @SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class TextRendererTest {
@@ -72,8 +75,13 @@ class TextRendererTest {
                 List.of(Reports.unknownReplica("kafka1"), Reports.replica("kafka2", 2)),
                 List.of(),
                 0,
+                0,
                 null,
-                List.of(Reports.gap(true), Reports.gap(false)))),
+                List.of(Reports.gap(true), Reports.gap(false)),
+                List.of(),
+                TouchedTransactions.NONE,
+                null,
+                PartitionBackground.NONE)),
         false);
   }
 
@@ -97,12 +105,20 @@ class TextRendererTest {
                     healthy.replicas(),
                     List.of(),
                     0,
+                    0,
                     healthy.compared(),
-                    List.of(Reports.gap(false))),
+                    List.of(Reports.gap(false)),
+                    List.of(),
+                    TouchedTransactions.NONE,
+                    null,
+                    PartitionBackground.NONE),
                 Reports.partition("foo-3", Verdict.UNDETERMINED),
                 Reports.partition("foo-4", Verdict.CONSISTENT)),
             List.of("cannot read /mnt/kafka2/foo-5"),
-            List.of(new NotExamined(null, "foo-9", "only kafka1 has it", false)));
+            List.of(new NotExamined(null, "foo-9", "only kafka1 has it", false)),
+            0,
+            List.of(),
+            List.of());
     check("many-partitions", report, false);
   }
 
@@ -111,7 +127,13 @@ class TextRendererTest {
     check(
         "nothing-compared",
         new ComparisonReport(
-            Verdict.UNDETERMINED, List.of(), List.of("/mnt/kafka1 does not exist"), List.of()),
+            Verdict.UNDETERMINED,
+            List.of(),
+            List.of("/mnt/kafka1 does not exist"),
+            List.of(),
+            0,
+            List.of(),
+            List.of()),
         false);
   }
 
@@ -126,8 +148,13 @@ class TextRendererTest {
             partition.replicas(),
             List.of(Reports.bareFinding(FindingKind.CONFLICTING_RECORD, Confidence.OBSERVED)),
             1234,
+            0,
             partition.compared(),
-            List.of());
+            List.of(),
+            List.of(),
+            TouchedTransactions.NONE,
+            null,
+            PartitionBackground.NONE);
     assertTrue(render(Reports.of(more), false).contains("\n1234 more findings are not listed.\n"));
   }
 
@@ -203,6 +230,7 @@ class TextRendererTest {
                 2000,
                 base + 7,
                 node == 2 ? base : 0,
+                null,
                 null));
       }
       String text = render(report(replicas), false);
@@ -228,14 +256,27 @@ class TextRendererTest {
             40,
             4L << 30,
             17,
-            new BeyondStable(1_000_000, 2000, 3L << 30));
+            new BeyondStable(1_000_000, 2000, 3L << 30),
+            null);
     check("far-offsets", report(List.of(far, Reports.unknownReplica("kafka2"))), false);
   }
 
   private static ComparisonReport report(List<ReplicaSummary> replicas) {
     return Reports.of(
         new PartitionReport(
-            "foo-0", null, Verdict.CONSISTENT, replicas, List.of(), 0, null, List.of()));
+            "foo-0",
+            null,
+            Verdict.CONSISTENT,
+            replicas,
+            List.of(),
+            0,
+            0,
+            null,
+            List.of(),
+            List.of(),
+            TouchedTransactions.NONE,
+            null,
+            PartitionBackground.NONE));
   }
 
   /** Escape sequences, bidirectional overrides, invisible and wide characters, in every field. */
@@ -252,7 +293,7 @@ class TextRendererTest {
             .producerId(1L)
             .reasoning(List.of(new Step(Confidence.OBSERVED, evil, evil)))
             .assumptions(List.of(evil))
-            .effects(List.of(new Effect(evil, evil, evil)))
+            .effects(List.of(new Effect(evil, evil, evil, List.of(evil), null)))
             .remedy(List.of(evil))
             .exhibits(List.of(exhibit))
             .readings(List.of(new Reading(FindingKind.LOST_TOMBSTONE, List.of(evil))))
@@ -267,7 +308,7 @@ class TextRendererTest {
     ReplicaSummary replica = Reports.unknownReplica("x");
     ReplicaSummary named =
         new ReplicaSummary(
-            evil, replica.directory(), null, null, null, null, null, null, 1, 1, 1, null);
+            evil, replica.directory(), null, null, null, null, null, null, 1, 1, 1, null, null);
     PartitionReport partition =
         new PartitionReport(
             evil,
@@ -276,11 +317,22 @@ class TextRendererTest {
             List.of(named, named, named),
             List.of(finding),
             0,
+            0,
             null,
-            List.of(gap));
+            List.of(gap),
+            List.of(),
+            TouchedTransactions.NONE,
+            null,
+            PartitionBackground.NONE);
     ComparisonReport report =
         new ComparisonReport(
-            Verdict.INCONSISTENT, List.of(partition, partition), List.of(evil), List.of(gap));
+            Verdict.INCONSISTENT,
+            List.of(partition, partition),
+            List.of(evil),
+            List.of(gap),
+            0,
+            List.of(),
+            List.of());
     for (boolean showKeys : new boolean[] {false, true}) {
       String text = render(report, showKeys);
       assertTrue(text.contains("\\x1b[31m"), text);
@@ -342,6 +394,7 @@ class TextRendererTest {
             false)
         .render(
             Comparison.resultOf(
+                EvidenceView.shared(),
                 Reports.of(
                     Reports.partition(
                         "foo-0",
@@ -370,7 +423,7 @@ class TextRendererTest {
     StringBuilder text = new StringBuilder();
     new TextRenderer(
             paint, new Printable(true), KeyDisclosure.of(showKeys), TextLength.VERBOSE, false)
-        .render(Comparison.resultOf(report), text);
+        .render(Comparison.resultOf(EvidenceView.shared(), report), text);
     String plain = text.toString().replaceAll("\u001b\\[[0-9;]*m", "");
     plain
         .lines()

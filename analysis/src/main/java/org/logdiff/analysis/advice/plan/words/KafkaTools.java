@@ -296,11 +296,6 @@ public final class KafkaTools {
     return tool("kafka-transactions").and("list");
   }
 
-  public Command findHanging(String topic, int partition) {
-    return tool("kafka-transactions")
-        .and("find-hanging", "--topic " + PosixShell.word(topic), "--partition " + partition);
-  }
-
   /**
    * @param startOffset of the transaction's first record
    */

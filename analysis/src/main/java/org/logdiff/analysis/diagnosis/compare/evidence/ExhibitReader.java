@@ -122,16 +122,6 @@ public final class ExhibitReader {
     }
   }
 
-  /**
-   * What lies at an exhibit's place now.
-   *
-   * @throws IOException if the file cannot be read or ends before
-   */
-  public static ExhibitContent content(EvidenceView view, Exhibit exhibit, boolean withBytes)
-      throws IOException {
-    return content(view, exhibit, withBytes, new SegmentCursor());
-  }
-
   private static ExhibitContent content(
       EvidenceView view, Exhibit exhibit, boolean withBytes, SegmentCursor cursor)
       throws IOException {

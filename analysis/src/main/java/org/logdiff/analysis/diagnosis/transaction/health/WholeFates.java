@@ -12,7 +12,6 @@ import org.logdiff.analysis.report.OffsetRange;
  */
 public record WholeFates(
     List<Open> open, Map<Ended, AbortCause> causes, List<LostMarker> lostMarkers) {
-  public static final WholeFates NONE = new WholeFates(List.of(), Map.of(), List.of());
 
   /** A transaction's part in one partition. */
   public record Open(String partition, Outlook outlook) {}

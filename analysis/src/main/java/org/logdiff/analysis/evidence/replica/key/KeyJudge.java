@@ -13,7 +13,6 @@ public final class KeyJudge {
    * aborted data").
    */
   public interface Excuse {
-    Excuse NONE = (replica, offset) -> false;
 
     /** Whether a replica's own cleaner may have removed a value of the key, having been misled. */
     boolean excuses(int replica, long offset);
@@ -41,15 +40,6 @@ public final class KeyJudge {
       }
     }
     return true;
-  }
-
-  /**
-   * What the states say, at most one judgement per replica; empty for a healthy key.
-   *
-   * @param states one per replica, see {@link KeyState}
-   */
-  public List<KeyJudgement> judge(long[] states) {
-    return judge(states, Excuse.NONE);
   }
 
   /** As {@link #judge(long[])}, but what is excused is no fault. */

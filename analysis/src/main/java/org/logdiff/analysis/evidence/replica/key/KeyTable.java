@@ -110,28 +110,6 @@ public final class KeyTable {
     }
   }
 
-  /** Adds a key if it belongs to the range that is being worked on. */
-  public void add(KeyHash hash) {
-    KeyStripe stripe = stripes[stripeOf(hash.high())];
-    stripe.lock().lock();
-    try {
-      stripe.add(hash.high(), hash.low());
-    } finally {
-      stripe.lock().unlock();
-    }
-  }
-
-  /** Raises states of a key to at least a value, if the table has it. */
-  public void raise(KeyHash hash, long stateMask, long state) {
-    KeyStripe stripe = stripes[stripeOf(hash.high())];
-    stripe.lock().lock();
-    try {
-      stripe.raise(hash.high(), hash.low(), stateMask, state);
-    } finally {
-      stripe.lock().unlock();
-    }
-  }
-
   /**
    * Copies the states of a key.
    *

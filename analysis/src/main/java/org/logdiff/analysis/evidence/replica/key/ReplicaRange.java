@@ -23,10 +23,6 @@ public record ReplicaRange(
     unknown = List.copyOf(unknown);
   }
 
-  public ReplicaRange(long start, long end, boolean partsAtEnd, List<OffsetRange> unknown) {
-    this(start, end, partsAtEnd, unknown, false);
-  }
-
   /** The same with further offsets unknown. */
   public ReplicaRange hiding(OffsetRange further) {
     return with(

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
@@ -213,10 +212,6 @@ public final class OffsetRanges {
       until++;
     }
     return until == 0 ? List.of() : within(first(Math.max(0, until - most)), offset - 1, most);
-  }
-
-  public OffsetRanges union(OffsetRanges other) {
-    return of(Stream.concat(toList().stream(), other.toList().stream()).toList());
   }
 
   @Override

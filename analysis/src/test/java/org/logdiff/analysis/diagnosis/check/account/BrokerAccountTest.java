@@ -79,7 +79,7 @@ class BrokerAccountTest {
             new BrokerAccount(
                 EvidenceView.shared(),
                 own,
-                ClusterMetadataLog.readMatching(own, topic -> true, false),
+                ClusterMetadataLog.readMatching(EvidenceView.shared(), own, topic -> true, false),
                 GivenConfig.NONE);
         for (TopicPartition partition : account.partitions()) {
           assertEquals(List.of(), unaccounted(account.of(partition)), broker::toString);
@@ -144,7 +144,7 @@ class BrokerAccountTest {
     return new BrokerAccount(
             EvidenceView.shared(),
             List.of(logDir),
-            ClusterMetadataLog.read(List.of(), Set.of()),
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of()),
             given)
         .of(FOO)
         .entries()
@@ -195,7 +195,7 @@ class BrokerAccountTest {
         new BrokerAccount(
             EvidenceView.shared(),
             List.of(),
-            ClusterMetadataLog.readMatching(List.of(), any -> true, false),
+            ClusterMetadataLog.readMatching(EvidenceView.shared(), List.of(), any -> true, false),
             GivenConfig.NONE);
     ReplicaSource source =
         new ReplicaSource("", LogDir.unknown(EvidenceView.shared(), directory), directory, FOO);
@@ -301,7 +301,7 @@ class BrokerAccountTest {
         new BrokerAccount(
             EvidenceView.shared(),
             List.of(logDir.resolveSibling("kafka2")),
-            ClusterMetadataLog.read(List.of(), Set.of()),
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of()),
             GivenConfig.NONE);
     return lines(unaccounted(account().of(FOO, List.of(other))));
   }
@@ -326,7 +326,8 @@ class BrokerAccountTest {
     return new BrokerAccount(
         EvidenceView.shared(),
         List.of(logDir),
-        ClusterMetadataLog.readMatching(List.of(controller), topic -> true, false),
+        ClusterMetadataLog.readMatching(
+            EvidenceView.shared(), List.of(controller), topic -> true, false),
         GivenConfig.NONE);
   }
 

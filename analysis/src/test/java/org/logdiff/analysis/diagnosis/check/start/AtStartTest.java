@@ -18,6 +18,7 @@ import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.AtStart;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.samples.Mutation;
@@ -117,7 +118,7 @@ class AtStartTest {
     LogDirStart start =
         new LogDirStart(
             LogDirectory.list(logDir).orElseThrow(),
-            ClusterMetadataLog.read(List.of(logDir), Set.of("foo")));
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(logDir), Set.of("foo")));
     LoadedLog log =
         start.load(
             PartitionDirectoryName.parse("foo-0").orElseThrow(),

@@ -20,6 +20,7 @@ import org.logdiff.analysis.diagnosis.cleaner.BrokerVersion;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.model.RamDirectory;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.samples.Effort;
 
@@ -69,7 +70,7 @@ class RaftStartOracleTest {
 
   /** In the oracle's words; empty where the replay says neither that it ends nor what it loads. */
   private static Optional<String> predicted(BrokerVersion version, Path logDir) throws IOException {
-    ClusterMetadataLog unread = ClusterMetadataLog.read(List.of(), Set.of());
+    ClusterMetadataLog unread = ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of());
     LogDirStart start = new LogDirStart(LogDirectory.list(logDir).orElseThrow(), unread);
     LoadedLog log =
         start.load(

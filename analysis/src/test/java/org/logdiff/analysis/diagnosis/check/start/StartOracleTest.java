@@ -30,6 +30,7 @@ import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
@@ -148,14 +149,15 @@ class StartOracleTest {
       throws IOException {
     LogDirStart start =
         new LogDirStart(
-            LogDirectory.list(logDir).orElseThrow(), ClusterMetadataLog.read(List.of(), Set.of()));
+            LogDirectory.list(logDir).orElseThrow(),
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of()));
     LoadedLog log =
         start.load(
             start.partitions().get(0),
             start.wasClean(),
             new PartitionStart(
                 start.meta(),
-                ClusterMetadataLog.read(List.of(), Set.of()),
+                ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of()),
                 GivenConfig.NONE,
                 topic -> false,
                 atMs,

@@ -94,7 +94,16 @@ class MetadataWordTest {
 
   private static PartitionEvent event(PartitionEvent.Kind kind, long seconds, Integer... isr) {
     return new PartitionEvent(
-        kind, point(seconds, kind == SNAPSHOT), 1, 0, List.of(1, 2), List.of(isr), false);
+        kind,
+        point(seconds, kind == SNAPSHOT),
+        1,
+        0,
+        List.of(1, 2),
+        List.of(isr),
+        false,
+        List.of(),
+        List.of(),
+        -1);
   }
 
   private static ConfigSetting setting(long seconds, String value) {

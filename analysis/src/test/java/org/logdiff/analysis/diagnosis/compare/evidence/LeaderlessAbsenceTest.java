@@ -36,6 +36,9 @@ class LeaderlessAbsenceTest {
         0,
         List.of(1, 2),
         List.of(1),
-        false);
+        false,
+        List.of(),
+        List.of(),
+        -1);
   }
 }

@@ -65,7 +65,10 @@ class PastLeadershipTest {
               ms,
               List.of(1, 2),
               List.of(1, 2),
-              false));
+              false,
+              List.of(),
+              List.of(),
+              -1));
     }
     assertEquals(expected, PastLeadership.of(Optional.of(2), List.of(finding), events));
   }

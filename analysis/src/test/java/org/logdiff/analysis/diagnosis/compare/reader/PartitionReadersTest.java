@@ -223,7 +223,7 @@ class PartitionReadersTest {
         logDirs -> {
           NotedHistory.noted(history).apply(logDirs);
           events.addAll(
-              ClusterMetadataLog.read(logDirs, Set.of("foo"))
+              ClusterMetadataLog.read(EvidenceView.shared(), logDirs, Set.of("foo"))
                   .topic("foo")
                   .orElseThrow()
                   .partitions()
@@ -356,7 +356,10 @@ class PartitionReadersTest {
           NotedHistory.noted(history).apply(logDirs);
           ComparisonRequest.Builder request = ComparisonRequest.builder();
           logDirs.forEach(request::broker);
-          Comparison.result(request.build(), Progress.NONE).report().partitions().stream()
+          Comparison.result(EvidenceView.shared().newRun(), request.build(), Progress.NONE)
+              .report()
+              .partitions()
+              .stream()
               .filter(each -> each.topic().equals("foo"))
               .forEach(reports::add);
         });

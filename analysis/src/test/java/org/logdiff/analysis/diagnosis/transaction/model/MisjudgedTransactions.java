@@ -141,7 +141,9 @@ public final class MisjudgedTransactions {
     if (command.equals("compare")) {
       List<String> topics = partitions.isEmpty() ? List.of("foo") : List.of();
       return Comparison.result(
-          new ComparisonRequest(directories, partitions, topics, 1, 1 << 20, 100), Progress.NONE);
+          EvidenceView.shared().newRun(),
+          new ComparisonRequest(directories, partitions, topics, 1, 1 << 20, 100),
+          Progress.NONE);
     }
     SurveyRequest request =
         new SurveyRequest(

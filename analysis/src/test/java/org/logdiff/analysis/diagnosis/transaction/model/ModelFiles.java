@@ -364,6 +364,10 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
             Map.of("foo", new FetchManifest.Settings(Map.of(MIN_ISR, "1"), Map.of())),
             partitions,
             List.of(),
+            List.of(),
+            null,
+            null,
+            null,
             List.of());
     Files.write(logDir(node).resolve(FetchManifest.FILE_NAME), manifest.toJson());
     return logDir(node);

@@ -488,6 +488,7 @@ public final class TransactionLife {
   private Plan planOfComparison(List<List<Path>> directories, Map<String, Seen> seen) {
     Result<ComparisonReport> result =
         Comparison.result(
+            EvidenceView.shared().newRun(),
             new ComparisonRequest(directories, List.of(), List.of("foo"), 1, 64L << 20, 100),
             Progress.NONE);
     for (PartitionReport partition : result.report().partitions()) {

@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /** A healthy producer of the older protocol writes to partitions whose leaders' clocks differ. */
@@ -65,7 +66,7 @@ class TraceGroupsTest {
       write(new Random(seed), true, TRANSACTIONS);
       grouped(sequence).forEach(this::assertTrueToProducer);
       grouped(
-              TransactionCoordinatorLog.readAll(List.of(), 1)
+              TransactionCoordinatorLog.readAll(EvidenceView.shared(), List.of(), 1)
                   .sequenceOf(1, traces.get(0).partition()))
           .forEach(this::assertTrueToProducer);
     }

@@ -25,6 +25,7 @@ import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Each witness alone stops a wrong marker. The coordinator's log has a transaction that never got a
@@ -129,7 +130,7 @@ class SecondWitnessTest {
     ComparisonReport alone = compare(compacted(true).beside(null).outage(30, 200));
     assertLeftToOwner(alone);
     assertTrue(
-        Comparison.resultOf(alone).plan().actions().stream()
+        Comparison.resultOf(EvidenceView.shared(), alone).plan().actions().stream()
             .anyMatch(each -> PlanWords.of(each).title().contains("--topic")));
     assertFalse(compare(compacted(false).outage(30, 200)).toString().contains("with --topic"));
   }
@@ -190,6 +191,8 @@ class SecondWitnessTest {
   }
 
   private static List<ActionType> steps(ComparisonReport report) {
-    return Comparison.resultOf(report).plan().actions().stream().map(Action::type).toList();
+    return Comparison.resultOf(EvidenceView.shared(), report).plan().actions().stream()
+        .map(Action::type)
+        .toList();
   }
 }

@@ -139,7 +139,7 @@ class TransactionSurveyTest {
 
   /** The other steps are about the files that a written broker lacks. */
   private static List<ActionType> stepsAboutProducers(CheckReport report) {
-    return Checkup.resultOf(report).plan().actions().stream()
+    return Checkup.resultOf(EvidenceView.shared(), report).plan().actions().stream()
         .filter(action -> !action.isPrecaution())
         .filter(
             action ->
@@ -317,9 +317,11 @@ class TransactionSurveyTest {
       broker.outage().entry(ONGOING, 0, 30).data(0, 31);
       List<ActionType> steps = List.of(Note.SAVE_OPEN_RECORDS, Note.FIND_OUTCOME);
       assertOutlook(Reason.BEGAN_EARLIER, steps, broker, broker);
-      assertEquals(steps, steps(Comparison.resultOf(compare(broker)).plan()));
+      assertEquals(
+          steps, steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()));
       assertEquals(steps, stepsAboutProducers(check(broker)));
-      Action last = Comparison.resultOf(compare(broker)).plan().actions().get(1);
+      Action last =
+          Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan().actions().get(1);
       assertTrue(PlanWords.of(last).title().contains("do not restart its producer yet"));
       assertEquals(
           broker.equals(whole),
@@ -404,7 +406,7 @@ class TransactionSurveyTest {
         for (List<ActionType> steps :
             List.of(
                 stepsAboutProducers(check),
-                steps(Comparison.resultOf(comparison).plan()),
+                steps(Comparison.resultOf(EvidenceView.shared(), comparison).plan()),
                 steps(OpenTransactionResults.of(EvidenceView.shared(), survey).plan()))) {
           assertEquals(Note.SAVE_OPEN_RECORDS, steps.get(0), steps::toString);
           assertTrue(
@@ -451,7 +453,7 @@ class TransactionSurveyTest {
       for (List<ActionType> steps :
           List.of(
               stepsAboutProducers(check(broker)),
-              steps(Comparison.resultOf(comparison).plan()),
+              steps(Comparison.resultOf(EvidenceView.shared(), comparison).plan()),
               steps(OpenTransactionResults.of(EvidenceView.shared(), survey).plan()))) {
         assertEquals(
             List.of(Note.SAVE_OPEN_RECORDS, Note.STOP_PRODUCER),
@@ -499,7 +501,7 @@ class TransactionSurveyTest {
       assertEquals(Verdict.UNDETERMINED, comparison.verdict(), each.getKey());
       for (Plan plan :
           List.of(
-              Comparison.resultOf(comparison).plan(),
+              Comparison.resultOf(EvidenceView.shared(), comparison).plan(),
               OpenTransactionResults.of(EvidenceView.shared(), survey(each.getValue())).plan())) {
         assertEquals(
             List.of(Note.SAVE_OPEN_RECORDS, Note.ASK_COORDINATOR),
@@ -571,7 +573,9 @@ class TransactionSurveyTest {
         List.of(Note.SAVE_OPEN_RECORDS, Note.ASK_COORDINATOR, Note.FIND_OUTCOME),
         broker,
         broker);
-    assertFalse(steps(Comparison.resultOf(compare(broker)).plan()).contains(Note.HOLD_PRODUCER));
+    assertFalse(
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan())
+            .contains(Note.HOLD_PRODUCER));
   }
 
   @Test
@@ -769,7 +773,7 @@ class TransactionSurveyTest {
               Progress.NONE);
       for (Plan plan :
           List.of(
-              Comparison.resultOf(comparison).plan(),
+              Comparison.resultOf(EvidenceView.shared(), comparison).plan(),
               OpenTransactionResults.of(EvidenceView.shared(), survey(broker, broker)).plan())) {
         assertEquals(!isCommit, steps(plan).contains(Note.STOP_PRODUCER), plan::toString);
         assertEquals(
@@ -809,7 +813,8 @@ class TransactionSurveyTest {
                   null,
                   logEndOffset)
               .toJson());
-      StateCoverage coverage = TransactionCoordinatorLog.readAll(logDirs, 1).coverage().get(0);
+      StateCoverage coverage =
+          TransactionCoordinatorLog.readAll(EvidenceView.shared(), logDirs, 1).coverage().get(0);
       assertEquals(logEndOffset == 3 ? ms(HOUR) : -1, coverage.fetchedFromMs());
       assertEquals(logEndOffset > 3, coverage.lacksTail());
       assertEquals(logEndOffset == 3, coverage.asOfMs() == ms(HOUR));
@@ -921,7 +926,7 @@ class TransactionSurveyTest {
     WrittenBroker broker =
         new WrittenBroker().timeout(3_600_000).entry(ONGOING, 0, 10).data(0, 11).goesOn(HOUR / 2);
     assertOutlook(Reason.RUNNING, WAIT, broker);
-    assertEquals(WAIT, steps(Comparison.resultOf(compare(broker)).plan()));
+    assertEquals(WAIT, steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()));
   }
 
   @Test
@@ -937,7 +942,7 @@ class TransactionSurveyTest {
                 .goesOn(10 + ageSeconds);
         assertEquals(
             share > 0.5 && ageSeconds > 120 ? WAIT : List.of(),
-            steps(Comparison.resultOf(compare(broker)).plan()),
+            steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()),
             ageSeconds + " s of " + timeoutMinutes + " min");
       }
     }
@@ -953,7 +958,8 @@ class TransactionSurveyTest {
             .entry(ONGOING, 0, 10)
             .data(0, 11)
             .goesOn(HOUR / 2);
-    Action save = Comparison.resultOf(compare(broker)).plan().actions().get(0);
+    Action save =
+        Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan().actions().get(0);
     assertEquals(Note.SAVE_OPEN_RECORDS, save.type());
     assertEquals(Map.of(99L, 1L, PRODUCER, 2L), save.targets().get(0).startOffsetsByProducer());
   }
@@ -977,7 +983,7 @@ class TransactionSurveyTest {
             Note.SAVE_OPEN_RECORDS, ClusterAction.COMMIT_TRANSACTION, Note.WAIT_FOR_TRANSACTION);
     assertEquals(
         order,
-        steps(Comparison.resultOf(compare(broker)).plan()).stream()
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()).stream()
             .filter(order::contains)
             .toList());
   }
@@ -1006,7 +1012,9 @@ class TransactionSurveyTest {
   void aCoordinatorThatIsLate() throws IOException {
     List<ActionType> check = List.of(Note.SAVE_OPEN_RECORDS, Note.CHECK_COORDINATOR);
     assertOutlook(Reason.COORDINATOR_LATE, check, begun(2).goesOn(HOUR));
-    assertEquals(check, steps(Comparison.resultOf(compare(begun(2).goesOn(HOUR))).plan()));
+    assertEquals(
+        check,
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(begun(2).goesOn(HOUR))).plan()));
     assertOutlook(
         Reason.ENDING,
         List.of(Note.WAIT_FOR_TRANSACTION),
@@ -1087,7 +1095,7 @@ class TransactionSurveyTest {
           name);
       for (Plan plan :
           List.of(
-              Comparison.resultOf(comparison).plan(),
+              Comparison.resultOf(EvidenceView.shared(), comparison).plan(),
               OpenTransactionResults.of(EvidenceView.shared(), survey).plan())) {
         assertEquals(Note.SAVE_OPEN_RECORDS, steps(plan).get(0), name);
         assertEquals(
@@ -1110,7 +1118,7 @@ class TransactionSurveyTest {
           List<Path> logDirs = write(brokers).stream().flatMap(List::stream).toList();
           assertEquals(
               Optional.empty(),
-              TransactionCoordinatorLog.readAll(logDirs, 1)
+              TransactionCoordinatorLog.readAll(EvidenceView.shared(), logDirs, 1)
                   .transactionsOf(PRODUCER)
                   .get(0)
                   .isCommit());
@@ -1166,7 +1174,9 @@ class TransactionSurveyTest {
     assertEquals(
         restore,
         steps(
-            Comparison.resultOf(compare(committed.get().running().isr("foo", new Isr(2, 3))))
+            Comparison.resultOf(
+                    EvidenceView.shared(),
+                    compare(committed.get().running().isr("foo", new Isr(2, 3))))
                 .plan()));
 
     // The Prepare entry is replicated, so the markers are on their way.
@@ -1208,7 +1218,7 @@ class TransactionSurveyTest {
             .goesOn(HOUR);
     List<ActionType> finish = List.of(Note.FINISH_TWO_PHASE_COMMIT);
     assertNull(assertOutlook(Reason.NO_TIMEOUT, finish, broker).abortsAtMs());
-    assertEquals(finish, steps(Comparison.resultOf(compare(broker)).plan()));
+    assertEquals(finish, steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()));
   }
 
   @Test
@@ -1262,7 +1272,7 @@ class TransactionSurveyTest {
     assertTrue(hangsByCheck(broker));
     assertEquals(
         List.of(ClusterAction.ABORT_TRANSACTION),
-        steps(Comparison.resultOf(compare(broker)).plan()));
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()));
     assertOutlook(
         Reason.LATE_DATA,
         ASK,
@@ -1291,7 +1301,7 @@ class TransactionSurveyTest {
         List.of(Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS),
         broker.withMetadataLog());
     assertFalse(
-        steps(Comparison.resultOf(compare(broker)).plan())
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan())
             .contains(ClusterAction.ABORT_TRANSACTION));
     assertOutlook(
         Reason.NO_ENTRY,
@@ -1332,7 +1342,7 @@ class TransactionSurveyTest {
       assertTrue(hangsByCheck(broker));
       assertEquals(
           List.of(ClusterAction.ABORT_TRANSACTION),
-          steps(Comparison.resultOf(compare(broker)).plan()));
+          steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()));
     }
   }
 
@@ -1393,7 +1403,7 @@ class TransactionSurveyTest {
     assertEquals(
         List.of(
             Note.HOLD_PRODUCER, Note.KEEP_COMMITTED_TRANSACTION, ClusterAction.COMMIT_TRANSACTION),
-        steps(Comparison.resultOf(compare(broker)).plan()));
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan()));
   }
 
   /**
@@ -1414,7 +1424,7 @@ class TransactionSurveyTest {
             .goesOn(100)
             .coordinatorGoesOn(200);
     assertFalse(
-        steps(Comparison.resultOf(compare(broker)).plan())
+        steps(Comparison.resultOf(EvidenceView.shared(), compare(broker)).plan())
             .contains(ClusterAction.ABORT_TRANSACTION));
     assertNull(survey(broker).blocked().get(0).worst().isCommitted());
   }
@@ -1439,7 +1449,7 @@ class TransactionSurveyTest {
         partition.notExamined().stream()
             .filter(note -> note.what().contains("transaction of producer"))
             .toList());
-    assertEquals(keep, steps(Comparison.resultOf(compared).plan()));
+    assertEquals(keep, steps(Comparison.resultOf(EvidenceView.shared(), compared).plan()));
   }
 
   @Test

@@ -32,6 +32,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A veto only withdraws an outcome. Each history is judged without a second witness, and with one
@@ -143,7 +144,9 @@ class VetoLawTest {
     CheckReport check =
         Checkup.run(CheckRequest.builder().broker(first).partition("foo-0").build(), Progress.NONE);
     List<ActionType> steps =
-        Stream.of(Comparison.resultOf(report).plan(), Checkup.resultOf(check).plan())
+        Stream.of(
+                Comparison.resultOf(EvidenceView.shared(), report).plan(),
+                Checkup.resultOf(EvidenceView.shared(), check).plan())
             .flatMap(plan -> plan.actions().stream())
             .map(Action::type)
             .toList();

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.replica.intake.GivenEntry.Use;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Samples;
 
 /**
@@ -127,7 +126,7 @@ class IntakeLawTest {
     if (!Files.isDirectory(path)) {
       return false;
     }
-    List<DirectoryEntry> entries = ReadOnlyFile.list(path);
+    List<DirectoryEntry> entries = EvidenceView.shared().list(path);
     return PlaceFinder.holdsLogs(entries);
   }
 }

@@ -22,6 +22,7 @@ import org.logdiff.samples.Effort;
  * damage, on two and on three replicas, against the rows read one by one.
  */
 class KeyJudgeTest {
+  private static final KeyJudge.Excuse NO_EXCUSE = (replica, offset) -> false;
   private static final long[] STARTS = {0, 2, 4};
   private static final long[] ENDS = {2, 3, 5};
   private static final List<List<OffsetRange>> UNKNOWN =
@@ -68,7 +69,7 @@ class KeyJudgeTest {
             continue;
           }
           for (boolean partsAtEnd : new boolean[] {false, true}) {
-            ReplicaRange range = new ReplicaRange(start, end, partsAtEnd, unknown);
+            ReplicaRange range = new ReplicaRange(start, end, partsAtEnd, unknown, false);
             views.add(new View(KeyState.NONE, range));
             for (int offset = 1; offset <= history.length(); offset++) {
               long state = KeyState.of(offset, history.charAt(offset - 1) == 't');
@@ -127,7 +128,7 @@ class KeyJudgeTest {
 
   private static List<KeyJudgement> judge(List<View> views) {
     return new KeyJudge(views.stream().map(View::range).toList())
-        .judge(views.stream().mapToLong(View::state).toArray());
+        .judge(views.stream().mapToLong(View::state).toArray(), NO_EXCUSE);
   }
 
   // The table, read row by row. Null is healthy.
@@ -307,31 +308,35 @@ class KeyJudgeTest {
 
   // What a judgement names.
 
-  private static final ReplicaRange WHOLE = new ReplicaRange(0, 10, false, List.of());
+  private static final ReplicaRange WHOLE = new ReplicaRange(0, 10, false, List.of(), false);
 
   @Test
   void namesTheValueAndTheTombstoneThatWasSeen() {
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, WHOLE, WHOLE))
-            .judge(new long[] {KeyState.value(1), KeyState.tombstone(3), KeyState.tombstone(5)});
+            .judge(
+                new long[] {KeyState.value(1), KeyState.tombstone(3), KeyState.tombstone(5)},
+                NO_EXCUSE);
     assertEquals(List.of(new KeyJudgement(KeyCase.TOMBSTONE_ELSEWHERE, 0, 2, 1, 5)), judgements);
   }
 
   @Test
   void namesTheWitnessThatHasNothing() {
     List<KeyJudgement> judgements =
-        new KeyJudge(List.of(WHOLE, new ReplicaRange(4, 10, false, List.of()), WHOLE))
-            .judge(new long[] {KeyState.value(1), KeyState.NONE, KeyState.NONE});
+        new KeyJudge(List.of(WHOLE, new ReplicaRange(4, 10, false, List.of(), false), WHOLE))
+            .judge(new long[] {KeyState.value(1), KeyState.NONE, KeyState.NONE}, NO_EXCUSE);
     assertEquals(List.of(new KeyJudgement(KeyCase.KEY_GONE_ELSEWHERE, 0, 2, 1, -1)), judgements);
   }
 
   @Test
   void namesTheWitnessWithTheLowestEnd() {
-    ReplicaRange shorter = new ReplicaRange(0, 7, false, List.of());
-    ReplicaRange hiding = new ReplicaRange(0, 5, false, List.of(new OffsetRange(3, 4)));
+    ReplicaRange shorter = new ReplicaRange(0, 7, false, List.of(), false);
+    ReplicaRange hiding = new ReplicaRange(0, 5, false, List.of(new OffsetRange(3, 4)), false);
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, hiding, shorter, WHOLE))
-            .judge(new long[] {KeyState.value(1), KeyState.NONE, KeyState.NONE, KeyState.NONE});
+            .judge(
+                new long[] {KeyState.value(1), KeyState.NONE, KeyState.NONE, KeyState.NONE},
+                NO_EXCUSE);
     assertEquals(List.of(new KeyJudgement(KeyCase.KEY_GONE_ELSEWHERE, 0, 2, 1, -1)), judgements);
   }
 
@@ -339,7 +344,7 @@ class KeyJudgeTest {
   void namesTheValueThatIsGone() {
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, WHOLE))
-            .judge(new long[] {KeyState.value(1), KeyState.value(3)});
+            .judge(new long[] {KeyState.value(1), KeyState.value(3)}, NO_EXCUSE);
     assertEquals(List.of(new KeyJudgement(KeyCase.OLDER_VALUE, 0, 1, 3, -1)), judgements);
   }
 

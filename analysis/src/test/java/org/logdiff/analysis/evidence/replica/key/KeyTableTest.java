@@ -48,11 +48,11 @@ class KeyTableTest {
     KeyTable table = table(STATES, AMPLE_BYTES);
     assertTrue(table.isEmpty());
     for (int key = 0; key < 100_000; key++) {
-      table.add(hash(key));
-      table.add(hash(key));
-      table.raise(hash(key), 0b101, KeyState.value(key));
-      table.raise(hash(key), 0b001, KeyState.value(key / 2));
-      table.raise(hash(key), 0b100, KeyState.tombstone(key + 1));
+      SingleKeys.add(table, hash(key));
+      SingleKeys.add(table, hash(key));
+      SingleKeys.raise(table, hash(key), 0b101, KeyState.value(key));
+      SingleKeys.raise(table, hash(key), 0b001, KeyState.value(key / 2));
+      SingleKeys.raise(table, hash(key), 0b100, KeyState.tombstone(key + 1));
     }
     assertFalse(table.isEmpty());
     assertEquals(List.of(), table.postponed());
@@ -68,7 +68,7 @@ class KeyTableTest {
   @Test
   void raisesNothingThatIsNotInIt() {
     KeyTable table = table(STATES, AMPLE_BYTES);
-    table.raise(hash(1), 0b111, KeyState.value(1));
+    SingleKeys.raise(table, hash(1), 0b111, KeyState.value(1));
     assertTrue(table.isEmpty());
     assertEquals(Map.of(), content(table));
   }
@@ -113,12 +113,12 @@ class KeyTableTest {
     while (!open.isEmpty()) {
       table.restart(open.poll());
       for (int key = 0; key < keys; key++) {
-        table.add(hash(key));
+        SingleKeys.add(table, hash(key));
       }
       meanwhile.run();
       table.giveStates(STATES);
       for (int key = 0; key < keys; key++) {
-        table.raise(hash(key), 0b010, KeyState.value(key));
+        SingleKeys.raise(table, hash(key), 0b010, KeyState.value(key));
       }
       for (Map.Entry<KeyHash, List<Long>> entry : content(table).entrySet()) {
         assertEquals(null, all.put(entry.getKey(), entry.getValue()), "each key in one round");
@@ -136,10 +136,10 @@ class KeyTableTest {
   @Test
   void keepsStatesWhenItGrows() {
     KeyTable table = table(1, AMPLE_BYTES);
-    table.add(hash(0));
-    table.raise(hash(0), 1, KeyState.value(7));
+    SingleKeys.add(table, hash(0));
+    SingleKeys.raise(table, hash(0), 1, KeyState.value(7));
     for (int key = 1; key < 10_000; key++) {
-      table.add(hash(key));
+      SingleKeys.add(table, hash(key));
     }
     List<Long> states = new ArrayList<>();
     table.forEach(
@@ -176,8 +176,8 @@ class KeyTableTest {
   void theEmptyKeyIsAKeyToo() {
     KeyTable table = table(STATES, AMPLE_BYTES);
     KeyHash empty = KeyHash.of(new byte[0], 0, 0);
-    table.add(empty);
-    table.raise(empty, 0b001, KeyState.value(4));
+    SingleKeys.add(table, empty);
+    SingleKeys.raise(table, empty, 0b001, KeyState.value(4));
     assertEquals(
         Map.of(empty, List.of(KeyState.value(4), KeyState.NONE, KeyState.NONE)), content(table));
   }
@@ -186,7 +186,7 @@ class KeyTableTest {
   void usesPagesAgain() {
     PagePool pool = new PagePool(SCANTY_BYTES);
     KeyTable table = new KeyTable(pool);
-    table.add(hash(1));
+    SingleKeys.add(table, hash(1));
     table.close();
     assertTrue(table.isEmpty());
     table.restart(HashRange.ALL);
@@ -201,8 +201,8 @@ class KeyTableTest {
         .parallel()
         .forEach(
             i -> {
-              table.add(hash(i % 1000));
-              table.raise(hash(i % 1000), 0b111, KeyState.value(i));
+              SingleKeys.add(table, hash(i % 1000));
+              SingleKeys.raise(table, hash(i % 1000), 0b111, KeyState.value(i));
             });
     Map<KeyHash, List<Long>> content = content(table);
     assertEquals(1000, content.size());

@@ -21,7 +21,7 @@ class TouchedKeyFilterTest {
   @ValueSource(ints = {0, 1, 100, 200_000, 600_000})
   void hasAllKeysOfTheTableAndFewOthers(int keys) {
     KeyTable table = new KeyTable(new PagePool(MEMORY_BYTES));
-    IntStream.range(0, keys).forEach(key -> table.add(hash("key-" + key)));
+    IntStream.range(0, keys).forEach(key -> SingleKeys.add(table, hash("key-" + key)));
     TouchedKeyFilter filter = TouchedKeyFilter.of(table);
     assertEquals(keys, passed(filter, "key-", keys));
     long others = passed(filter, "other-", OTHERS);
@@ -45,7 +45,7 @@ class TouchedKeyFilterTest {
   @Test
   void tellsWhichOfSeveralKeysThereMayBe() {
     KeyTable table = new KeyTable(new PagePool(MEMORY_BYTES));
-    table.add(hash("b"));
+    SingleKeys.add(table, hash("b"));
     long[] highs = {hash("a").high(), hash("b").high(), hash("c").high(), hash("b").high()};
     assertEquals(0b1010, TouchedKeyFilter.of(table).mayHave(highs, highs.length));
     assertEquals(0b010, TouchedKeyFilter.of(table).mayHave(highs, 3));

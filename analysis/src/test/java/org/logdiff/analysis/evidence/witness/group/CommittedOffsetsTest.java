@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -21,7 +22,9 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.witness.GroupLogs;
+import org.logdiff.analysis.evidence.witness.GroupPosition;
 import org.logdiff.analysis.evidence.witness.InternalLog;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A group's offset is that of its last valid record, whatever the order of markers and clocks. */
 class CommittedOffsetsTest {
@@ -83,7 +86,7 @@ class CommittedOffsetsTest {
 
     GroupLogs writtenTo(Path logDir) {
       log.writeTo(logDir, "__consumer_offsets-0");
-      return new GroupLogs(Map.of(logDir, "kafka1"), new ArrayList<>());
+      return new GroupLogs(EvidenceView.shared(), Map.of(logDir, "kafka1"), new ArrayList<>());
     }
 
     Map<String, Long> last() {
@@ -122,11 +125,9 @@ class CommittedOffsetsTest {
 
       assertEquals(commits.last(), offsetsIn(logs), "seed " + seed);
       Map<String, List<Long>> read = new HashMap<>();
-      logs.read(
-          Map.of(
-              "foo-0",
-              each ->
-                  read.computeIfAbsent(each.group(), any -> new ArrayList<>()).add(each.offset())));
+      Consumer<GroupPosition> sink =
+          each -> read.computeIfAbsent(each.group(), any -> new ArrayList<>()).add(each.offset());
+      logs.readInto(Map.of("foo-0", sink)::get);
       assertEquals(
           commits.valid.values().stream()
               .collect(
