@@ -9,8 +9,8 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
- * The first bytes of what is no intact batch. If they are long enough for a header of magic 2, and
- * say that they are one, they are taken apart as such, whatever the fields are worth.
+ * The first bytes of a span that is no intact batch. If they are long enough for a header of magic
+ * 2 and have that magic byte, they are parsed as one, although the fields may be nonsense.
  */
 final class Remains {
   /** Name of bytes of which nobody knows what they are; there may be keys and values in them. */

@@ -19,7 +19,7 @@ import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.message.MessageText;
 import org.logdiff.format.message.RecordReading;
 
-/** What is wanted of the span that a cursor stands on. Damage is wanted whatever is looked for. */
+/** Makes the items of the span that a cursor stands on. Damage is shown whatever the filter is. */
 final class SpanItems {
   private final InspectionRequest request;
   private final Selection selection;

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.inspect;
 
 /**
- * A batch of magic 2 of which every record is wanted, and nothing of them but what they say
- * themselves: what is told instead of a {@link Item.LogRecord} for each.
+ * A batch of magic 2 whose records are all wanted, without explanations. The listener gets it
+ * instead of an {@link Item.LogRecord} for each record, which is faster.
  *
  * @param item what heads the records
  * @param isShown whether the batch itself is wanted too, before its records

@@ -29,7 +29,11 @@ public record LastSettings(long deleteRetentionMs, boolean isPaused, long unread
     return !equals(NONE) && isUnread(history.last());
   }
 
-  /** A pause that nobody could see holds the warning back, but spares no replica its comparison. */
+  /**
+   * A pause of compaction that was last seen is assumed to go on, so that a replica that is still
+   * out of the ISR raises no false warning. But the pause may have ended unseen, so it does not
+   * excuse an absence that is over, and that replica is still compared.
+   */
   List<ObservedAbsence> absencesIn(ObservedHistory history) {
     if (equals(NONE)) {
       return history.absences();

@@ -64,7 +64,8 @@ final class PartitionPlanner {
     hasSource = !assessment.sources().isEmpty();
     keys = new KeySteps(assessment);
     ofFindings = new FindingActions(assessment, actions);
-    // What is known is being dealt with; it is planned for only beside something new.
+    // Somebody already deals with the findings of --known, so they alone cause no plan. But a plan
+    // for a new grave finding must cover them too.
     grave =
         assessment.findings().stream().anyMatch(this::isGrave)
             ? assessment.allFindings().stream().filter(this::isGrave).toList()

@@ -290,7 +290,8 @@ public final class PlanReview {
             .toList();
     List<LogTails> atStake =
         known.stream().filter(each -> SaveException.ofStart(each, copied).isEmpty()).toList();
-    // Without any other replica, nothing vouches for the partitions that the result does not list.
+    // If no replicas were compared, the broker's other partitions may have records that the start
+    // truncates. So their tails are saved, although no known partition is at stake.
     boolean isBlind =
         known.stream()
             .map(LogTails::partition)

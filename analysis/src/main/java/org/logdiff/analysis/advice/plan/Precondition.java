@@ -3,7 +3,8 @@ package org.logdiff.analysis.advice.plan;
 import java.util.Locale;
 
 /**
- * What the evidence cannot prove, since the cluster goes on: the operator checks it at the time.
+ * A condition that the evidence cannot prove, because the cluster has changed since it was copied.
+ * The operator checks it just before the step.
  */
 public enum Precondition {
   /** The cluster and the topic are those of the evidence. */

@@ -89,7 +89,10 @@ public final class Gate {
     return "%012x".formatted((digest ^ (request.writesAll() ? -1L : 0L)) >>> 16);
   }
 
-  /** The code of another change means that a file was given which nobody has reviewed. */
+  /**
+   * Whether the change may be made. If the operator gives the code of another change together with
+   * new answers, those answers are not the ones that were reviewed, so the gate stays closed.
+   */
   public boolean isOpenWith(String approvedCode) {
     boolean isCodeGiven = approvedCode != null && !approvedCode.isEmpty();
     return code().equals(approvedCode) || !(needsApproval || (isCodeGiven && hasNewAnswers));
@@ -125,7 +128,8 @@ public final class Gate {
   }
 
   /**
-   * Whether a replica may be dropped. No proof is trusted so far that nothing need be saved.
+   * Whether a replica may be dropped. Even a proven diagnosis can be wrong, so its records must be
+   * saved first.
    *
    * @param canFetch false if the script leaves the backup to the operator
    */

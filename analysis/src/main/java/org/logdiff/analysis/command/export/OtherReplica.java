@@ -15,7 +15,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
-/** A replica that the one being rescued is held against. */
+/** Another replica, with which the exported or salvaged one is compared. */
 public final class OtherReplica implements Closeable {
   private final GivenReplica given;
   private final LogOutcomes outcomes;

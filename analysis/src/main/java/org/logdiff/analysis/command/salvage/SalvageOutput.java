@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
 import org.logdiff.format.TopicPartition;
 
-/** A new partition directory that nobody takes for one until it is complete. */
+/**
+ * Takes the files of a new partition directory. The directory must not look like a partition's
+ * until it is complete, so that no broker loads a part of it.
+ */
 public interface SalvageOutput {
 
   /** Asked for only once it is decided that something is written. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 
 /**
- * One replica, with what is to be thought of it.
+ * One replica, with the states that the assessment has given it.
  *
  * @param directory where it was read, which may be a copy; null if it was not
  * @param logEndOffset null if unknown

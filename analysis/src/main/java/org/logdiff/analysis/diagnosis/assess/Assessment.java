@@ -26,8 +26,9 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 
 /**
- * What is to be thought of one partition, by whatever command. Findings that {@code --known} hides
- * count too, and a redacted report gives the same assessment under other names.
+ * The state of one partition and of each of its replicas, the same for every command. Findings that
+ * {@code --known} hides count too, and a redacted report gives the same assessment under other
+ * names.
  */
 public final class Assessment {
   /** In place of a partition's name, for the files of a log dir itself. */

@@ -31,7 +31,10 @@ public final class ReplicaStates {
    */
   private final boolean areAllAlikeWrong;
 
-  /** The highest offset at which something is missing: who ends before it cannot tell of that. */
+  /**
+   * The highest offset at which a replica lacks something. A log that ends before it cannot show
+   * whether it would have had that record.
+   */
   private long lastMissingOffset = -1;
 
   private final Set<Integer> copiedEarlier;

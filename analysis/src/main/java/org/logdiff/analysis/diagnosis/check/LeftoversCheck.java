@@ -16,9 +16,9 @@ import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Files that a cleaning, a split or a deletion has left. A running broker always has some: it keeps
- * what it has replaced for a minute ({@code log.segment.delete.delay.ms}), so of that nothing is
- * said. Where none runs, a swap matters: at the next start it replaces segments.
+ * Reports the files that compaction, a split or a deletion has left behind. A running broker keeps
+ * replaced files for a minute ({@code log.segment.delete.delay.ms}), so those are not reported. On
+ * a stopped broker a swap file matters, because it replaces segments at the next start.
  *
  * <p>Source: {@code LogLoader.removeTempFilesAndCollectSwapFiles}, Kafka 4.4.0.
  */

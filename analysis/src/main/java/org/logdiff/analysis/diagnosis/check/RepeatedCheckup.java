@@ -16,9 +16,9 @@ import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * Checks a replica again if something was found while a broker wrote to it. A broker writes its
- * files one after another: an ABORT is in the log before it is in the transaction index, a segment
- * before its indexes. What is only half written at one look is whole at the next; what is wrong is
- * found at both.
+ * files one after another: an ABORT is in the log before it is in the transaction index, and a
+ * segment exists before its indexes. Such a state is gone at the next attempt, whereas a real fault
+ * is found again.
  */
 final class RepeatedCheckup {
   static final int LOOKS = 3;

@@ -26,9 +26,7 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.batch.VerifiedAhead;
 
-/**
- * One pass over a replica's log, from its first segment to its end, told to any number of checks.
- */
+/** Reads a replica's log once, from its first segment to its end, for any number of checks. */
 final class ReplicaWalk {
   private final Replica replica;
   private final List<Entry> missing = new ArrayList<>();

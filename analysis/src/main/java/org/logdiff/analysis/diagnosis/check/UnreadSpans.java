@@ -13,7 +13,7 @@ import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.privacy.Shown;
 
-/** Notes what of a log is intact and was not decoded. */
+/** Notes the parts of a log that are intact but were not decoded. */
 final class UnreadSpans implements ReplicaCheck {
   private static final int LISTED = 20;
 

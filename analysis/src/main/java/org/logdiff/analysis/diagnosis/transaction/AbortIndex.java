@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.index.AbortedTxn;
 
-/** The entries of one replica's transaction indexes, to be found by the ABORT that they are of. */
+/** Finds the entry of a replica's transaction indexes that belongs to an ABORT marker. */
 public final class AbortIndex {
   private static final Comparator<AbortedTxn> BY_ABORT =
       Comparator.comparingLong(AbortedTxn::producerId).thenComparingLong(AbortedTxn::lastOffset);

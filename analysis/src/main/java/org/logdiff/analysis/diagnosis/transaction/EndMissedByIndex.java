@@ -7,9 +7,9 @@ import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.format.index.AbortedTxn;
 
 /**
- * An end that a replica never received, by its own transaction index: an entry lets an ABORT end
- * data from below that end on, which would have ended it before. Nothing of the data is left on any
- * replica (docs/internals/semantics.md, section 6).
+ * A marker that a replica has missed, as its own transaction index shows. An entry there reaches
+ * from data before that marker to an ABORT after it, which cannot happen if the marker has ended
+ * the data. No replica has any of the data left (docs/internals/semantics.md, section 6).
  *
  * @param replica number of the replica
  * @param firstOffset of the data, by the entry

@@ -4,8 +4,8 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 
 /**
- * An end that a replica lacks for a transaction of which the logs have too little for the ledger to
- * tell: its data lies below log starts, or is compacted away.
+ * A marker that a replica lacks, for a transaction that the ledger cannot see. The transaction's
+ * data lies below the log start offsets, or is compacted away.
  *
  * @param witness number of a replica that does not have the transaction open
  * @param proof what shows that the transaction has ended

@@ -12,10 +12,10 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * The transactions that a replica's broker takes for open by its producer snapshot, whatever the
- * log has of them. Their data may be deleted or compacted away, but no transaction ends by that.
- * Source: {@code ProducerStateManager.truncateAndReload}, which loads the newest snapshot above the
- * log start, Kafka 4.4.0. Without such a snapshot, the batches below the log start tell.
+ * The transactions that a broker takes for open because its producer snapshot says so. They stay
+ * open even if their data is deleted or compacted away. Without a snapshot above the log start
+ * offset, the batches below that offset decide. Source: {@code
+ * ProducerStateManager.truncateAndReload}, Kafka 4.4.0.
  */
 public final class InheritedTransactions {
   private final long snapshotOffset;

@@ -5,12 +5,12 @@ import org.logdiff.analysis.evidence.replica.key.CatchUp;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
- * What becomes of a transaction that is open where the log of a replica ends that is behind, once
- * that one follows another. A log start takes data away, but ends no transaction: only one above
- * the follower's log end does, for that follower is emptied. So below the log start it stays open,
- * and the last stable offset is stuck at the log start, until a full marker of the producer comes
- * (docs/internals/semantics.md, 4 and 5.2). Source: {@code
- * UnifiedLog.maybeIncrementLogStartOffset}, {@code maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
+ * Decides what becomes of a transaction that is open at the end of a lagging replica, once that
+ * replica catches up. A leader's higher log start offset removes the data but ends no transaction,
+ * unless it lies above the follower's log end and so empties the follower. The last stable offset
+ * is then stuck at the log start until the producer's next marker (docs/internals/semantics.md, 4
+ * and 5.2). Source: {@code UnifiedLog.maybeIncrementLogStartOffset}, {@code
+ * maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
  *
  * <p>A marker that is gone is only at risk if a source would make the replica discard its whole
  * log, or if a source's log start would remove the data and that source has a later marker of the

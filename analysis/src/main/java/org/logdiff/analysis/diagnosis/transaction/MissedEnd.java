@@ -3,9 +3,9 @@ package org.logdiff.analysis.diagnosis.transaction;
 import java.util.List;
 
 /**
- * An end that a replica may never have received although it had the data, of which it has nothing
- * left: the producer's next marker there is of the other kind, and then ended the data instead. If
- * so, the replica's own cleaner has let aborted records supersede true ones, or has removed
+ * A marker that a replica may have missed, for data that it had and has since removed. The
+ * producer's next marker there is of the other type, and would have ended that data instead. The
+ * replica's cleaner would then have let aborted records supersede committed ones, or have removed
  * committed ones (docs/internals/semantics.md, 5.1, row "superseded by aborted data", and section
  * 6).
  *

@@ -6,9 +6,9 @@ import java.util.List;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 
 /**
- * Finds the ends of a kind that a replica may have missed without a trace of their data on it.
- * Every replica that has cleaned away such an end looks like this, so that one was missed is never
- * more than another reading.
+ * Finds the markers of one type that a replica may have missed, where it has none of their data
+ * left. A healthy replica that has compacted such a marker away looks the same, so this is only
+ * ever a possible cause.
  */
 final class MissedEnds {
   private final List<ReplicaRange> ranges;

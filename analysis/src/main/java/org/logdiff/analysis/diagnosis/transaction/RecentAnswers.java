@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 
 /**
- * Keeps answers that are asked for again soon. Each question has one place, which it shares with
- * others: the latest has it. Serves several threads.
+ * A cache of fixed size for answers that are soon needed again. A new answer replaces the one whose
+ * question has the same slot. Serves several threads.
  */
 public final class RecentAnswers<Q, A> {
   private static final int PLACES_BITS = 12;

@@ -16,7 +16,7 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.transaction.listing.Outcome;
 
 /**
- * The transactions of a partition by the word of all replicas together, and what is proven of their
+ * The transactions of a partition as all replicas together show them, and what is proven of their
  * outcomes (docs/internals/semantics.md, 5.2).
  *
  * <p>An end belongs to the data before it if its epoch equals the data's or is one higher. Kafka
@@ -138,8 +138,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   }
 
   /**
-   * All transactions of which any data is left, by first offset. There may be millions: each is
-   * made when it is asked for, and to be kept only for a reason.
+   * All transactions of which any data is left, by first offset. There may be millions, so each is
+   * made on demand, and callers should not keep them all.
    */
   public List<ProducerTransaction> transactions() {
     return new AbstractList<>() {
@@ -237,8 +237,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   }
 
   /**
-   * Keeps what is to be answered for the data of a transaction from now on: an answer is asked for
-   * with each batch, and to find it out again each time takes long. By one thread.
+   * Stores the outcome for a transaction's data. Every batch asks for it, and working it out each
+   * time would be slow. For one thread.
    *
    * @param transaction its number in the ledger
    */

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.evidence.replica;
 
 /**
- * What findings say of a broker's start where the replay in {@code start} has nothing graver to
- * say. {@code AtStartTest} holds each against that replay.
+ * The sentences in which findings say what a broker's start does to a fault, unless the simulated
+ * start finds something worse. {@code AtStartTest} holds each against that simulation.
  */
 public enum AtStart {
   CUTS_TORN_BATCH("the broker truncates the incomplete batch when it starts"),

@@ -1,7 +1,8 @@
 package org.logdiff.analysis.evidence.replica;
 
 /**
- * Whether there is evidence of some kind. Only what is absent proves something by not being there.
+ * Whether some kind of evidence is there. A missing file proves something only if the broker lacks
+ * it too, and not if it was left out of the copy.
  */
 public enum Availability {
   PRESENT,

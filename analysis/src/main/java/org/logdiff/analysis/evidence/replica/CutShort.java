@@ -10,9 +10,9 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
- * A log that ends too early, in the middle of a batch or before what its indexes name. On a
- * broker's own disk that is damage; in a copy it mostly means that copying broke off, and then the
- * replica itself is sound: nothing may be done to it before that is ruled out.
+ * A log that ends too early: in the middle of a batch, or before an offset that its indexes name.
+ * On a broker's own disk that is damage. In a copy it mostly means that the copying was
+ * interrupted, so nothing may be done to the replica until that is ruled out.
  *
  * @param file that may not have been copied whole
  * @param sizeBytes what there is of it, to be compared with the original

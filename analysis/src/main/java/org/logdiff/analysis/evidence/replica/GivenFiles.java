@@ -22,7 +22,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.privacy.Shown;
 
-/** What is to be said of a partition's files that have not the name or form that a broker gives. */
+/** Makes the notes about a partition's files whose name or form is not one that a broker writes. */
 public final class GivenFiles {
   /** A segment in some form: its base offset, and that it is a log or packed. */
   private static final Pattern MAY_HOLD_RECORDS =

@@ -12,8 +12,8 @@ import org.logdiff.format.layout.SmallFile;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Reads the small files of a log dir or a partition directory. What is wrong with one is said, and
- * costs no more than that file.
+ * Reads the small files of a log dir or a partition directory. A file that cannot be used is
+ * reported, and the others are still read.
  */
 public final class SmallFiles {
   private final String name;

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A transaction as one replica has it: all data of a producer up to the next full end marker of
- * that producer. Where a marker is missing, it is several in truth.
+ * A transaction as one replica has it: all data of a producer up to that producer's next COMMIT or
+ * ABORT marker. If the replica has missed a marker, this joins what were really several
+ * transactions.
  *
  * @param data empty for a lone marker, which ends nothing
  * @param end empty while it is open

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Keeps the last so many ended transactions that match, and all open ones; counts the rest. */
+/**
+ * Keeps a fixed number of the latest ended transactions that match, and all open ones. The others
+ * are only counted.
+ */
 final class Recent {
   private final TransactionFilter filter;
   private final int limit;

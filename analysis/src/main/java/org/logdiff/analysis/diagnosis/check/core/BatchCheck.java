@@ -3,8 +3,8 @@ package org.logdiff.analysis.diagnosis.check.core;
 import java.io.IOException;
 
 /**
- * A check that wants batches too: each that is not {@link OrdinaryBatches ordinary}, and of the
- * others those that it names.
+ * A check that also gets batches: all that are not {@link OrdinaryBatches ordinary}, and the
+ * ordinary ones that it asks for.
  */
 public interface BatchCheck extends ReplicaCheck {
   /**

@@ -15,7 +15,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 
-/** A finding about one replica by itself, told step by step as a check comes to it. */
+/** A finding about a single replica, to which a check adds the steps of its proof one by one. */
 public final class FindingDraft {
   private final CheckContext context;
   private final FindingKind kind;

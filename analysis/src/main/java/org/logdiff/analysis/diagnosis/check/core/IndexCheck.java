@@ -1,8 +1,8 @@
 package org.logdiff.analysis.diagnosis.check.core;
 
 /**
- * A check of an index, whose entries name one batch after the other. Of an {@link OrdinaryBatches
- * ordinary} one that it wants it is told by {@link #passed} alone, as the latest of a stretch that
- * goes on, and no other check needs to be told for its sake.
+ * A check of an index, whose entries name batches in the order of the log. If such a batch is
+ * {@link OrdinaryBatches ordinary}, the walk only calls {@link #passed}, and so need not pass that
+ * batch to the other checks.
  */
 public interface IndexCheck extends BatchCheck {}

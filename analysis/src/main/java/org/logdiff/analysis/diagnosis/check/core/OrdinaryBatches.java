@@ -9,9 +9,9 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * A stretch of batches that only go on with what the one before them did. No check can find
- * anything in them but at the offsets and positions that it names ({@link BatchCheck}), so that
- * checks are told of the stretch and not of each batch. Most batches of a log are like this.
+ * A run of batches that merely continue the batch before them, as most batches of a log do. A check
+ * can find a fault in them only at the offsets and positions that it names ({@link BatchCheck}). So
+ * the checks get the whole run at once, which is much faster.
  *
  * <p>They are data of magic 2 and no larger than a broker's default allows, with the leader epoch
  * of the batch before the stretch, and change nothing but how far their producer has come ({@link

@@ -3,9 +3,8 @@ package org.logdiff.analysis.diagnosis.check.core;
 import java.io.IOException;
 
 /**
- * One check of one replica. Told what a walk comes to, in the order of the log; tells {@link
- * ReplicaFindings} what it has found. What it keeps has a stated bound, or grows with the number of
- * producers only.
+ * One check of one replica. The walk calls it in the order of the log, and it reports to {@link
+ * ReplicaFindings}. Its memory has a stated bound, or grows only with the number of producers.
  */
 public interface ReplicaCheck {
 

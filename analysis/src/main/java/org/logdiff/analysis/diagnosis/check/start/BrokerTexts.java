@@ -21,8 +21,8 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
- * The small text files with just the patience that a broker has, which takes some that no broker
- * writes. An IOException of Kafka's takes the log dir offline; a NumberFormatException gets past
+ * Parses the small text files exactly as a broker does, which accepts some texts that no broker
+ * writes. In Kafka, an IOException takes the log dir offline, but a NumberFormatException gets past
  * that handler. Source: {@code CheckpointFile.CheckpointReadBuffer}, {@code
  * PartitionMetadataReadBuffer}, Kafka 4.4.0.
  */

@@ -17,7 +17,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
- * {@code quorum-state}, with just the patience that a node has: one line of JSON. Source: {@code
+ * Parses {@code quorum-state} exactly as a node does, as one line of JSON. Source: {@code
  * FileQuorumStateStore}, {@code QuorumStateDataJsonConverter}, Kafka 4.4.0.
  */
 final class QuorumStateFile {

@@ -45,7 +45,8 @@ public record Diagnosis(
         new OutcomeDecisions(evidence, elections.explained(details.keys()), rules, progress);
     LostEnds lostEnds =
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
-    // An offset held a marker or a tombstone, never both: each narrows the other's places.
+    // An offset can have held a marker or a tombstone, but not both. So each narrows down where the
+    // other was.
     List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
     CauseEvidence shared =
         new CauseEvidence(

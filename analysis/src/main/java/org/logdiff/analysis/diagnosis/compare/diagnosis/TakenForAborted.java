@@ -13,9 +13,10 @@ import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * Data, committed or of unproven outcome, that a replica may have received and its own cleaner
- * removed as aborted: it has neither the data nor the COMMIT, and an ABORT of the producer, to be
- * had there or elsewhere, can have ended it (docs/internals/semantics.md, section 6).
+ * Data that a replica's cleaner may have removed as aborted, although it is committed or its
+ * outcome is unproven. The replica has neither the data nor the COMMIT, and some replica has an
+ * ABORT of the producer that can have ended the data instead (docs/internals/semantics.md, section
+ * 6).
  *
  * @param abortOffset of that ABORT, which may be emptied by now
  * @param firstInIndex the replica's transaction index lets that ABORT end data from this offset on,

@@ -17,7 +17,8 @@ import org.logdiff.analysis.evidence.replica.key.LongTable;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /**
- * The suspicious keys that a transaction's outcome matters to, so that it need not be tried on all.
+ * Finds the suspicious keys that depend on a transaction's outcome, so that an outcome need not be
+ * tried on all keys.
  */
 public final class KeysOfParts {
   /**

@@ -24,8 +24,8 @@ import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.format.TopicPartition;
 
 /**
- * Where the lineages of replicas part (docs/internals/semantics.md, 5.3 and 5.4), and so within
- * which offsets each replica's word counts.
+ * Finds where the leader epoch histories of the replicas diverge (docs/internals/semantics.md, 5.3
+ * and 5.4), and so within which offsets each replica can be compared.
  *
  * <p>A moved batch is no conflict, and neither is an entry of {@code leader-epoch-checkpoint} that
  * the replica's own batches contradict.

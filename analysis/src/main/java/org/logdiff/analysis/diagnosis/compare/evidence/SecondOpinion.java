@@ -23,8 +23,9 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
- * The coordinator's word. Where that proves nothing by the producer epoch alone, the order of the
- * producer's batches is asked, and then the transaction's other partitions.
+ * Asks the coordinator's log for a transaction's outcome. If the producer epoch alone does not
+ * identify the transaction, it tries the order of the producer's batches, and then the
+ * transaction's other partitions.
  */
 public final class SecondOpinion implements CoordinatorWord {
   /** Of one partition: each reads segments of the others. */

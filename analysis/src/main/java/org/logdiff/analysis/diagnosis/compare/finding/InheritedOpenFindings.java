@@ -31,8 +31,8 @@ import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Step;
 
 /**
- * Tells why a replica's last stable offset is held by a transaction of which the logs have little
- * or nothing.
+ * Reports a last stable offset that is held by a transaction of which the logs have little or
+ * nothing left.
  */
 public final class InheritedOpenFindings {
   /** What a proof rests on if no other replica has a trace of the end. */

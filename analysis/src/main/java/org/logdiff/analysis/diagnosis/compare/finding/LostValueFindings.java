@@ -19,7 +19,9 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Step;
 
-/** Findings that a replica lacks a value for no cleaner's reason, which another has. */
+/**
+ * Reports a value that one replica has and another lacks, where compaction does not explain that.
+ */
 public final class LostValueFindings {
   private final PartitionContext context;
   private final PartitionTransactions transactions;

@@ -14,8 +14,8 @@ import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.report.Reading;
 
 /**
- * Readings by which an end marker was missed of a transaction that has left nothing on the replica:
- * its own cleaner then let aborted records supersede true ones, or removed committed ones
+ * Adds the possible cause that a replica missed the marker of a transaction of which it has nothing
+ * left. Its cleaner then let aborted records supersede committed ones, or removed committed ones
  * (docs/internals/semantics.md, 5.1, row "superseded by aborted data", and section 6).
  */
 final class MissedEndReadings {

@@ -20,9 +20,9 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 
 /**
- * Records that only a replica has which is away, below the log start of all that went on: it drops
- * them when it follows again. Where the topic deletes old records that is meant to be. Where it is
- * only compacted they were meant to stay (docs/internals/semantics.md, 5.4).
+ * Reports records that only a replica out of the ISR has, below the log start offset of all others.
+ * That replica drops them when it follows a leader again. That is intended if the topic deletes old
+ * records, but a loss if it is only compacted (docs/internals/semantics.md, 5.4).
  */
 public final class OnlyCopyFindings {
   private final PartitionContext context;

@@ -25,7 +25,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Tells of logs that part, and of unclean elections that have left no parting
+ * Reports logs that have diverged, and unclean elections after which no divergence is left
  * (docs/internals/semantics.md, 5.4).
  */
 public final class PartingFindings {

@@ -4,8 +4,8 @@ import java.util.concurrent.Semaphore;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
 
 /**
- * Threads and memory that partitions share which are compared side by side. A large partition gets
- * all, since its log can be cut in pieces; of small ones each gets an equal part.
+ * Shares threads and memory among the partitions that are compared at the same time. A large
+ * partition gets all, because its log can be cut into chunks. Small ones get equal parts.
  */
 public final class Capacity {
 

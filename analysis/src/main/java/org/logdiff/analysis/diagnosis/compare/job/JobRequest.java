@@ -5,7 +5,9 @@ import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 
-/** What of a {@code ComparisonRequest} bears on each partition; the components are told there. */
+/**
+ * The parts of a {@code ComparisonRequest} that apply to each partition. That class documents them.
+ */
 public record JobRequest(
     List<String> partitions,
     int listedFindings,

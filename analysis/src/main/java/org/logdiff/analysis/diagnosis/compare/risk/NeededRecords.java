@@ -3,8 +3,9 @@ package org.logdiff.analysis.diagnosis.compare.risk;
 import org.logdiff.analysis.report.RecordAtRisk;
 
 /**
- * What somebody needs and is still there: apart what the cleaners may remove, and what they may not
- * as long as the configuration stays as it is. Told by several threads.
+ * Collects the tombstones and markers that still exist and that some replica needs. It keeps those
+ * that a cleaner may remove apart from those that the present settings protect. Serves several
+ * threads.
  */
 record NeededRecords(MostUrgent atRisk, MostUrgent kept) {
   /**

@@ -10,12 +10,13 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * Batches that not all replicas have which cover their offset, or end before it. Two of them, close
- * together, with the same bytes under the checksum are one batch of which a base offset is damaged.
+ * Keeps the batches that only some replicas have, to find damaged base offsets. If two of them lie
+ * close together and have the same bytes under the checksum, they are one batch, and one of their
+ * base offsets is damaged.
  *
- * <p>Not of messages of magic 0 and 1, nor of those of magic 0 that a cleaner has rewritten:
- * without a sequence, and without a timestamp or by producers that send again, two of them are
- * easily of the same bytes.
+ * <p>This leaves out messages of magic 0 and 1, and those of magic 0 that a cleaner has rewritten.
+ * They have no sequence, so two of them can have the same bytes if they have no timestamp, or if a
+ * producer has retried.
  */
 public final class LonelyBatches {
   /** How many batches back a misplaced one is recognised. */

@@ -6,8 +6,8 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
- * A path as somebody gives it, who may mean what a report has named: a file in an archive, or one
- * that lies there compressed.
+ * Resolves a path that a user gives. It may be one that a report has printed, for a file that is
+ * really in an archive or compressed.
  */
 final class GivenPath {
   private GivenPath() {}

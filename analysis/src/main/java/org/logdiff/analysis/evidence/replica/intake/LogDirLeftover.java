@@ -11,7 +11,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.privacy.Shown;
 
-/** What is said of an entry that no broker puts into its log dir. */
+/** Describes an entry of a log dir that no broker puts there. */
 final class LogDirLeftover {
   /** Made by the file system, for root alone. */
   static final String LOST_AND_FOUND = "lost+found";

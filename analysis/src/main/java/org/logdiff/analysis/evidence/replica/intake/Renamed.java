@@ -12,9 +12,9 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Finds out which partitions the directories hold whose names people have changed. What is inside
- * decides: the same batches as in a directory of another broker, or the same topic id. Only where
- * no other broker has anything to hold against it, a name says it alone.
+ * Finds out which partition a renamed directory holds. The content decides: the same batches as in
+ * a directory of another broker, or the same topic id. The name alone decides only if no other
+ * broker has anything to compare it with.
  */
 final class Renamed {
   private final EvidenceView view;

@@ -1,9 +1,10 @@
 package org.logdiff.analysis.evidence.replica.key;
 
 /**
- * What is said of a key, in four words: both of its hash; what is to be done; a {@link KeyState}.
+ * The layout of one update of a key, in four longs: two for the key's hash, one for the operation,
+ * and one for a {@link KeyState}.
  *
- * <p>What is to be done is a mask of the states to raise, or {@link #ADDED}.
+ * <p>The operation is a mask of the states to raise, or {@link #ADDED}.
  */
 final class KeyUpdate {
   static final int WORDS = 4;

@@ -1,8 +1,8 @@
 package org.logdiff.analysis.evidence.replica.key;
 
 /**
- * What one thread has to say of keys to a {@link KeyTable} or to {@link KeyNotes}, collected so
- * that a stripe's lock is taken once for much of it. It is there only after {@link #flush}.
+ * Buffers one thread's updates for a {@link KeyTable} or for {@link KeyNotes}, so that a stripe's
+ * lock is taken once for many of them. The last ones take effect only with {@link #flush}.
  */
 public final class KeyUpdates {
   /** The size of the buffer. Each thread has one. */

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
- * Within which offsets a replica's word counts.
+ * The offsets within which a replica can be compared with the others.
  *
  * @param start log start offset
  * @param end log end offset, or where the replica's lineage parts from the others'

@@ -1,10 +1,9 @@
 package org.logdiff.analysis.evidence.replica.key;
 
 /**
- * Tells quickly of most keys that no difference touches them. Replicas usually differ in few keys,
- * and then nearly every record of a log is of another: this fits into the processor's cache, where
- * a {@link KeyTable} does not. Two bits for each key within one word (a Bloom filter); thrown away
- * after a round.
+ * A Bloom filter of the keys that a difference touches, with two bits for each key within one word.
+ * Replicas usually differ in few keys, so it rejects nearly every record, and unlike a {@link
+ * KeyTable} it fits into the processor's cache. It serves one round.
  */
 public final class TouchedKeyFilter {
   /** 4 MiB. */

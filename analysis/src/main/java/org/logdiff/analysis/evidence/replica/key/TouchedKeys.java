@@ -1,9 +1,9 @@
 package org.logdiff.analysis.evidence.replica.key;
 
 /**
- * Hands on what one thread has to say of keys that a {@link TouchedKeyFilter} lets through. They
- * are looked up {@value #AT_ONCE} at a time: the filter is larger than the processor's nearest
- * caches, and the lookups of many do not wait for each other as those of one after the other do.
+ * Passes on one thread's updates of the keys that a {@link TouchedKeyFilter} lets through. The
+ * filter is larger than the processor's nearest caches, so {@value #AT_ONCE} keys are looked up at
+ * a time, and their cache misses overlap.
  */
 public final class TouchedKeys {
   private static final int AT_ONCE = Long.SIZE;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Offers what somebody may have meant. */
+/** Suggests the names that are closest to a mistyped one. */
 public final class NearestNames {
   private static final int OFFERED = 3;
   private static final int MOST_TYPOS = 2;

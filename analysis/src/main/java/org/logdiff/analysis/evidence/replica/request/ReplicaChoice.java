@@ -17,8 +17,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * The one replica that somebody means who names the directories of one broker, and perhaps a
- * partition.
+ * Finds the one replica that is meant by the directories of one broker and an optional partition.
  *
  * @param logDirs the broker's log dirs, as far as given or known from a partition directory
  */

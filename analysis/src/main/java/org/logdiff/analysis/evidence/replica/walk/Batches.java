@@ -7,7 +7,8 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
 /**
- * The intact batches of one replica from an offset on, for questions that damage only leaves open.
+ * Reads the intact batches of one replica from an offset on, and skips damage. It is for callers
+ * that need not know where the damage is.
  */
 public final class Batches {
   private final Replica replica;

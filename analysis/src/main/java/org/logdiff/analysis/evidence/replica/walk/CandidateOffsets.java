@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
- * Offsets at which something can have been.
+ * The offsets at which a removed record or marker can have been.
  *
  * @param ranges smallest first
  * @param isCut whether there are more than are told apart: the last range of gaps then covers all

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Passes on what several threads have done in the order of its numbers, and keeps no more than what
- * was done too early: what is found out about a log does not pile up with the log's length.
+ * Passes on the numbered results of several threads in order. It keeps only those that arrive
+ * before their turn, so its memory does not grow with the log.
  */
 final class InOrder<T> {
   private final Consumer<T> taker;

@@ -3,8 +3,8 @@ package org.logdiff.analysis.evidence.replica.walk;
 import java.io.IOException;
 
 /**
- * A pass after the first one, which has told of damage already. It wants what it says that it
- * wants, and no records of equal batches unless it asks for them.
+ * The base of the passes after the first one. It ignores damage, which the first pass has reported,
+ * and gets only the batches and records that a subclass asks for.
  */
 public abstract class QuietScan implements AlignmentListener {
   @Override
