@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Planner;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
@@ -605,10 +604,6 @@ public final class ClusterComparison {
             .map(each -> PartitionFacts.of(SlimCopies.of(view), each))
             .map(Planner::resultOf);
     return new Outcome(
-        outcome.partition(),
-        outcome.report().map(report -> ReleasedRecords.report(report, result.orElseThrow())),
-        outcome.failures(),
-        outcome.notes(),
-        result);
+        outcome.partition(), outcome.report(), outcome.failures(), outcome.notes(), result);
   }
 }

@@ -11,7 +11,6 @@ import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.command.compare.ComparisonInParts;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
@@ -144,9 +143,8 @@ public final class RiskAssessment {
         continue;
       }
       PartitionReport unknown = compared.without(request.known());
-      PartitionResult result = resultOf(view, risk, unknown);
-      results.add(result);
-      partitions.add(ReleasedRecords.risk(risk, unknown, result));
+      results.add(resultOf(view, risk, unknown));
+      partitions.add(risk.withCompared(unknown));
     }
     return Results.of(
         new RiskReport(

@@ -39,7 +39,7 @@ class CleanerFindingsTest {
   private static List<String> findings(String history, long checkpoint, String... config) {
     PartitionRisk risk = assess(history, checkpoint, logDir -> {}, config);
     assertEquals(PartitionRisk.Answer.NOT_AT_RISK, risk.answer());
-    return risk.findings().stream().map(CleanerFindingsTest::text).toList();
+    return risk.findings().stream().map(each -> text(Planned.of(risk), each)).toList();
   }
 
   /** What is done to the log dir of replica 2 before it is looked at. */
@@ -72,8 +72,8 @@ class CleanerFindingsTest {
     }
   }
 
-  private static String text(Finding finding) {
-    assertTrue(!finding.reasoning().isEmpty() && !finding.remedy().isEmpty());
+  private static String text(Planned planned, Finding finding) {
+    assertTrue(!finding.reasoning().isEmpty() && !planned.remedyOf(finding).isEmpty());
     return finding.kind().id() + " on " + finding.replica() + " at " + finding.offset();
   }
 
@@ -107,7 +107,7 @@ class CleanerFindingsTest {
     assertEquals(FindingKind.STALLED_CLEANER, finding.kind());
     assertTrue(hasStep(finding, "the batch at 0 has "), () -> finding.reasoning().toString());
     assertTrue(hasStep(finding, "KAFKA-6834"), () -> finding.reasoning().toString());
-    assertTrue(finding.remedy().get(0).contains("raise max.message.bytes"));
+    assertTrue(Planned.of(risk).remedyOf(finding).get(0).contains("raise max.message.bytes"));
     assertFalse(
         hasStep(assess(DIRTY + A_DAY_LATER, -1, logDir -> {}).findings().get(0), "KAFKA-6834"));
   }
@@ -132,7 +132,7 @@ class CleanerFindingsTest {
     assertTrue(
         hasStep(finding, "00000000000000000000.log is damaged at position "),
         () -> finding.reasoning().toString());
-    assertTrue(finding.remedy().get(0).startsWith("Check the disk of kafka2"));
+    assertTrue(Planned.of(risk).remedyOf(finding).get(0).startsWith("Check the disk of kafka2"));
   }
 
   private static boolean hasStep(Finding finding, String part) {
@@ -174,7 +174,9 @@ class CleanerFindingsTest {
                   logDirs.stream().map(List::of).toList(), List.of(), List.of(), 1, 1 << 20, 100),
               Progress.NONE);
       assertEquals(Verdict.CONSISTENT, report.verdict());
-      return report.partitions().get(0).findings().stream().map(CleanerFindingsTest::text).toList();
+      return report.partitions().get(0).findings().stream()
+          .map(each -> text(Planned.of(report.partitions().get(0)), each))
+          .toList();
     }
   }
 

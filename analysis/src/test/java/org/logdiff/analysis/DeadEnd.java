@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 
@@ -30,8 +29,7 @@ final class DeadEnd {
             .filter(finding -> finding.severity() == Severity.ERROR && HarmCheck.blames(finding))
             .map(Finding::replica)
             .collect(Collectors.toSet());
-    OverallRemedy remedy = OverallRemedy.of(partition);
-    boolean isSourceNamed = remedy != null && !remedy.truthful().isEmpty();
+    boolean isSourceNamed = !Planned.truthful(partition).isEmpty();
     if (truth.lacking().isEmpty()) {
       return Optional.empty();
     }

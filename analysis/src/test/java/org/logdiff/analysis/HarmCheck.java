@@ -25,7 +25,6 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 
@@ -173,13 +172,12 @@ final class HarmCheck {
         problems.add((isOpen ? Harm.BLAMES_SOUND_FIRST : Harm.BLAMES_SOUND) + ": " + text(finding));
       }
     }
-    OverallRemedy remedy = OverallRemedy.of(partition);
-    for (String replica : remedy == null ? List.<String>of() : remedy.truthful()) {
+    for (String replica : Planned.truthful(partition)) {
       lacks
           .getOrDefault(replica, List.of())
           .forEach(lack -> problems.add(Harm.TRUSTS_WRONG + ": " + text(lack)));
     }
-    for (Finding deletion : OverallRemedy.lostDeletions(partition)) {
+    for (Finding deletion : Planned.assessmentOf(partition).deletedKeys()) {
       if (truth.livingKeys().contains(InternalEntries.keyText(deletion.key().bytes()))) {
         problems.add(Harm.DELETES_LIVING_KEY + ": " + text(deletion));
       }

@@ -20,8 +20,6 @@ import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaWriter;
-import org.logdiff.analysis.report.Brief;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -59,8 +57,7 @@ class HarmlessAdviceTest {
             "k=1 j=1 | kill 2 | k=- | clean 1 3 | a=1 | back 2 | kill 3 | j=- | clean 1 2 | b=1 | back 3");
     assertEquals(
         List.of("kafka1"),
-        OverallRemedy.of(report.without(Set.of(report.findings().get(0).fingerprint())))
-            .truthful());
+        Planned.truthful(report.without(Set.of(report.findings().get(0).fingerprint()))));
   }
 
   @Test
@@ -69,7 +66,7 @@ class HarmlessAdviceTest {
     PartitionReport report =
         report(
             absence + " | k=1 | kill 2 | k=- | a=1 | clean 1 3 | back 2 | wait 1000 | " + absence);
-    TimelineEntry since = Brief.of(report).orElseThrow().since();
+    TimelineEntry since = Planned.assessmentOf(report).since().orElseThrow();
     assertEquals(5, (since.untilMs() - since.fromMs()) / 1000);
   }
 
@@ -90,20 +87,13 @@ class HarmlessAdviceTest {
               .setValue(setting.substring(4)),
           0);
     }
-    List<OverallRemedy.Action> actions =
-        OverallRemedy.of(
+    String command =
+        Planned.of(
                 ComparedHistory.report(
                     History.history("k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2").replay(),
                     logDirs -> metadata.writeTo(logDirs.get(0), "__cluster_metadata-0")))
-            .actions();
-    String command =
-        actions.stream()
-            .filter(action -> action.title().startsWith("Resume"))
-            .findFirst()
-            .orElseThrow()
-            .steps()
-            .get(0)
-            .command();
+            .commands("Resume")
+            .get(0);
     assertTrue(
         command.endsWith(
             "--add-config min.compaction.lag.ms=5000 --delete-config max.compaction.lag.ms"),

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
@@ -340,20 +341,20 @@ class LossLawTest {
 
   /** A finding about a marker quotes some of its keys, and those may be other ones. */
   private static List<Object> findings(PartitionReport report) {
-    return ListedFindings.allOf(report.findings()).stream()
-        .<Object>map(
-            each ->
-                each.key() != null
-                    ? each
-                    : Arrays.asList(
-                        each.fingerprint(),
-                        each.confidence(),
-                        each.summary(),
-                        each.offset(),
-                        each.candidateOffsets(),
-                        each.timeline(),
-                        each.remedy(),
-                        each.detail().facts()))
-        .toList();
+    Remedies remedies = new Remedies(List.of(Planned.of(report).result()));
+    return ListedFindings.<Object>allOf(
+        report.findings(),
+        (each, example) ->
+            each.key() != null
+                ? List.of(each, remedies.of(example))
+                : Arrays.asList(
+                    each.fingerprint(),
+                    each.confidence(),
+                    each.summary(),
+                    each.offset(),
+                    each.candidateOffsets(),
+                    each.timeline(),
+                    remedies.of(example),
+                    each.detail().facts()));
   }
 }

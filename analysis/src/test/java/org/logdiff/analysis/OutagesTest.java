@@ -22,7 +22,6 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
@@ -161,12 +160,13 @@ class OutagesTest {
         compare("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, Knowledge.NO_METADATA);
     assertEquals(List.of(), Trust.of(report).right());
     assertEquals(List.of("--away", "--no-unclean-election"), premises(report).question().options());
-    List<OverallRemedy.Action> actions = OverallRemedy.of(report).actions();
     assertTrue(
-        actions.stream()
+        Planned.of(report).advice().stream()
             .anyMatch(
                 action ->
-                    action.steps().stream().filter(step -> step.text().contains("? See ")).count()
+                    action.instructions().stream()
+                            .filter(step -> step.text().contains("? See "))
+                            .count()
                         == 3));
   }
 
@@ -264,7 +264,7 @@ class OutagesTest {
     PartitionReport unaided = compare(MISSED_ABORT, Knowledge.NO_METADATA);
     assertEquals(List.of(), Trust.of(unaided).wrong());
     assertEquals(List.of(), Trust.of(unaided).right());
-    assertEquals(List.of(), OverallRemedy.lostDeletions(unaided));
+    assertEquals(List.of(), Planned.assessmentOf(unaided).deletedKeys());
     PartitionReport aided = stating(MISSED_ABORT, true, "3");
     assertEquals(List.of("kafka3"), Trust.of(aided).wrong());
     assertEquals(List.of("kafka1", "kafka2"), Trust.of(aided).right());

@@ -27,7 +27,6 @@ final class ReportText {
         finding.reasoning().forEach(step -> line(text, "    ", step));
         finding.assumptions().forEach(assumption -> line(text, "    ", assumption));
         finding.effects().forEach(effect -> line(text, "    ", effect));
-        finding.remedy().forEach(remedy -> line(text, "    ", remedy));
         finding.exhibits().forEach(exhibit -> line(text, "    ", exhibit));
         finding.readings().forEach(reading -> line(text, "    ", reading));
         line(text, "    ", finding.picture());

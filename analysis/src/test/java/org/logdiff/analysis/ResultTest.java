@@ -11,12 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.disk.EvidenceView;
@@ -73,12 +70,9 @@ class ResultTest {
 
   /** The library's users ask a report again, and must get the answers that the program prints. */
   @Test
-  void theReleasedMethodsAgreeWithTheResult() {
+  void trustAgreesWithTheResult() {
     for (PartitionReport report : COMPARED.report().partitions()) {
       PartitionResult result = COMPARED.partition(report.partition());
-      assertEquals(ReleasedRecords.brief(result), Brief.of(report));
-      assertEquals(
-          ReleasedRecords.overallRemedy(result, command -> command), OverallRemedy.of(report));
       assertEquals(result.assessment().correctNames(), Trust.of(report).right());
     }
   }

@@ -13,6 +13,7 @@ import org.logdiff.analysis.SignTrial.FirstCause;
 import org.logdiff.analysis.SignTrial.Outcome;
 import org.logdiff.analysis.SignTrial.Premise;
 import org.logdiff.analysis.SignTrial.Sign;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 
@@ -145,7 +146,7 @@ final class SignsCampaign {
   /** Whether the topic has min.insync.replicas=2 is left to the reader. */
   private static void printSigns(List<List<Path>> brokers) {
     for (PartitionReport partition : compare(brokers, List.of(), Premise.NONE)) {
-      if (partition.findings().stream().noneMatch(Trust::isShakenBy)) {
+      if (partition.findings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)) {
         continue;
       }
       Signs signs = Signs.of(partition);

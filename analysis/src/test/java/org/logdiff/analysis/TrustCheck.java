@@ -10,7 +10,6 @@ import org.logdiff.analysis.model.Consequence;
 import org.logdiff.analysis.model.ConsumerView;
 import org.logdiff.analysis.model.IsolationLevel;
 import org.logdiff.analysis.model.ModelRecord;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 
 /** Whether those replicas are right that others are to be rebuilt from. */
@@ -28,13 +27,12 @@ final class TrustCheck {
    * reading nor a note says so.
    */
   List<String> problems(PartitionReport partition) {
-    OverallRemedy remedy = OverallRemedy.of(partition);
-    if (remedy == null) {
+    if (!Planned.asksWhoIsCorrect(partition)) {
       return List.of();
     }
     Set<String> doubted = doubted(partition);
     List<String> problems = new ArrayList<>();
-    for (String replica : remedy.truthful()) {
+    for (String replica : Planned.truthful(partition)) {
       if (doubted.contains(replica)) {
         continue;
       }

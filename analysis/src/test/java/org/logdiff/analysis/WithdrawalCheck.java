@@ -13,7 +13,6 @@ import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.OverallRemedy;
 import org.logdiff.analysis.report.PartitionReport;
 
 /**
@@ -53,7 +52,7 @@ final class WithdrawalCheck {
     }
     if (partsOf(knowledge).contains(Knowledge.NO_METADATA)
         && knowledge.hasTextLogs()
-        && OverallRemedy.of(partition(life.compare(Knowledge.NO_METADATA))) != null) {
+        && Planned.asksWhoIsCorrect(partition(life.compare(Knowledge.NO_METADATA)))) {
       ComparisonReport first = withRetention(Knowledge.NO_METADATA);
       if (!correct(first).isEmpty() && isWithdrawnUnnamed(first, withRetention(knowledge))) {
         flaws.add(FLAW + ": added to the retention");
@@ -81,7 +80,7 @@ final class WithdrawalCheck {
   }
 
   private static boolean isWithdrawn(ComparisonReport first, ComparisonReport second) {
-    return OverallRemedy.of(partition(second)) != null
+    return Planned.asksWhoIsCorrect(partition(second))
         && !correct(second).containsAll(correct(first));
   }
 
@@ -131,8 +130,7 @@ final class WithdrawalCheck {
 
   /** The JSON's {@code truthful}. */
   private static List<String> correct(ComparisonReport report) {
-    OverallRemedy remedy = OverallRemedy.of(partition(report));
-    return remedy == null ? List.of() : remedy.truthful();
+    return Planned.truthful(partition(report));
   }
 
   /** With the lowest delete.retention.ms that the topic ever had. */

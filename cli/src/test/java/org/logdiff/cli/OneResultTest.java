@@ -39,7 +39,7 @@ import org.logdiff.samples.Effort;
 /** Only the commands have partitions assessed and planned. The renderers receive the result. */
 @Tag(Effort.SLOW)
 class OneResultTest {
-  private static final String RELEASED = "org.logdiff.analysis.report";
+  private static final String REPORTS = "org.logdiff.analysis.report";
 
   /** The renderers, by their packages or by the ends of their names. */
   private static final Pattern RENDERER =
@@ -61,18 +61,13 @@ class OneResultTest {
     assertEquals(List.of(), deciding.stream().filter(RENDERER.asMatchPredicate()).toList());
   }
 
-  /**
-   * Methods such as {@code Trust.of} assess a report again, and are kept for the library's users.
-   */
+  /** {@code Trust.of} assesses a report again, which only the library's users need. */
   @Test
-  void theProgramDoesNotUseTheReleasedMethodsThatAssess() {
-    List<JavaCodeUnit> released = DECIDING.stream().filter(OneResultTest::isReleased).toList();
-    assertTrue(released.stream().anyMatch(method -> method.getOwner().isEquivalentTo(Trust.class)));
+  void theProgramDoesNotUseTrust() {
     assertEquals(
         List.of(),
-        released.stream()
-            .flatMap(method -> method.getAccessesToSelf().stream())
-            .filter(call -> !isReleased(call.getOrigin()))
+        ProgramClasses.ALL.get(Trust.class).getAccessesToSelf().stream()
+            .filter(call -> !call.getOriginOwner().isEquivalentTo(Trust.class))
             .map(JavaAccess::getDescription)
             .toList());
   }
@@ -80,7 +75,7 @@ class OneResultTest {
   @Test
   void theAnalysisDoesNotPatchAReport() {
     assertEquals(
-        Set.of("ReleasedRecords"),
+        Set.of(),
         callersInAnalysis(PartitionReport.class, "with|withNotes|withBackground|judgedBy"));
   }
 
@@ -117,11 +112,11 @@ class OneResultTest {
             .toList());
   }
 
-  /** {@code ReplicaWords} and {@code ReleasedRecords} describe an assessment, and not a step. */
+  /** {@code ReplicaWords} describes an assessment, and not a step. */
   @Test
   void theWordsOfAStepDoNotJudgeTheEvidence() {
     assertEquals(
-        Set.of("ReleasedRecords", "ReplicaWords"),
+        Set.of("ReplicaWords"),
         Stream.of(
                 KindMeaning.class, ReplicaState.class, Hazard.Cause.class, Replacement.Topic.class)
             .flatMap(type -> ProgramClasses.ALL.get(type).getAccessesToSelf().stream())
@@ -136,20 +131,20 @@ class OneResultTest {
     assertEquals(Set.of(), callersInAnalysis(Finding.class, "picture"));
   }
 
-  /** The classes of {@code analysis}, apart from the released records, that call some methods. */
+  /** The classes of {@code analysis}, apart from the reports, that call some methods. */
   private static Set<String> callersInAnalysis(Class<?> owner, String methodPattern) {
     return ProgramClasses.ALL.get(owner).getMethods().stream()
         .filter(method -> method.getName().matches(methodPattern))
         .flatMap(method -> method.getAccessesToSelf().stream())
-        .filter(call -> !isReleased(call.getOrigin()))
+        .filter(call -> !isOfReport(call.getOrigin()))
         .map(JavaAccess::getOriginOwner)
         .filter(caller -> caller.getPackageName().startsWith("org.logdiff.analysis"))
         .map(JavaClass::getSimpleName)
         .collect(Collectors.toSet());
   }
 
-  private static boolean isReleased(JavaCodeUnit method) {
-    return method.getOwner().getPackageName().equals(RELEASED);
+  private static boolean isOfReport(JavaCodeUnit method) {
+    return method.getOwner().getPackageName().equals(REPORTS);
   }
 
   /** Follows calls and method references backwards from the classes' constructors and factories. */

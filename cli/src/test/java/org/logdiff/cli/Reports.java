@@ -127,11 +127,6 @@ public final class Reports {
                 new Effect("kafka2", null, "the key is alive again", List.of("kafka2"), null),
                 new Effect(
                     "kafka1", "read_committed", "the key is deleted", List.of("kafka1"), null)))
-        .remedy(
-            List.of(
-                "Keep kafka2 from leading foo-0 until it is repaired.",
-                "Stop kafka2, delete its directory foo-0, and start it: it copies the partition"
-                    + " from the leader."))
         .exhibits(
             List.of(
                 new Exhibit(

@@ -37,6 +37,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
@@ -172,6 +173,8 @@ class ClusterStreamTest {
   /** All that a report says, but for the times of the fetch. */
   private static List<String> answers(ComparisonReport report) {
     List<String> answers = new ArrayList<>();
+    Remedies remedies =
+        new Remedies(Comparison.resultOf(EvidenceView.shared(), report).partitions());
     answers.add(report.verdict() + " " + report.failures() + report.replicasNotCompared());
     report.notExamined().stream().map(Object::toString).sorted().forEach(answers::add);
     for (PartitionReport partition : report.partitions()) {
@@ -185,7 +188,7 @@ class ClusterStreamTest {
                     finding.summary(),
                     finding.reasoning(),
                     finding.exhibits(),
-                    finding.remedy())
+                    remedies.of(finding))
                 .map(Object::toString)
                 .collect(Collectors.joining("\n")));
       }

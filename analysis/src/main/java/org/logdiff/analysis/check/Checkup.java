@@ -17,7 +17,6 @@ import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
@@ -35,7 +34,7 @@ import org.logdiff.analysis.diagnosis.check.RecordsToServe;
 import org.logdiff.analysis.diagnosis.check.ReplicaJob;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
-import org.logdiff.analysis.diagnosis.check.start.Examination;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.check.start.LogDirStart;
 import org.logdiff.analysis.diagnosis.check.start.StartFindings;
 import org.logdiff.analysis.diagnosis.invariant.LinkedFiles;
@@ -104,7 +103,7 @@ public final class Checkup {
    * in the view of a run.
    */
   @SuppressWarnings("exports")
-  public static Map<Path, Examination.CheckedLog> ofLogsToServe(
+  public static Map<Path, CheckedLog> ofLogsToServe(
       EvidenceView view,
       List<Path> logDirs,
       List<ReplicaSource> logs,
@@ -328,11 +327,9 @@ public final class Checkup {
     OtherPartitions others =
         new OtherPartitions(new PartitionSelection(request.partitions(), request.topicGlobs()));
     List<Finding> findings = logDir.findings().stream().map(others::marked).toList();
-    PartitionResult result =
-        resultOf(view, new CheckedLogDir(logDir.name(), logDir.path(), findings, nodeId), nodeId);
-    ofLogDirs.add(result);
-    return new CheckedLogDir(
-        logDir.name(), logDir.path(), ReleasedRecords.findings(result), nodeId);
+    CheckedLogDir marked = new CheckedLogDir(logDir.name(), logDir.path(), findings, nodeId);
+    ofLogDirs.add(resultOf(view, marked, nodeId));
+    return marked;
   }
 
   private CheckedPartition planned(CheckedPartition checked, ReplicaSource source, BrokerJob job) {
@@ -347,13 +344,12 @@ public final class Checkup {
                 .with(
                     source.logDir().nodeId(),
                     job.coordinator().copies().settled(source).logDir().copy());
-    PartitionResult result = resultOf(view, checked, placement);
-    ofReplicas.add(result);
+    ofReplicas.add(resultOf(view, checked, placement));
     return new CheckedPartition(
         checked.partition(),
         checked.topicId(),
         checked.replica(),
-        ReleasedRecords.findings(result),
+        checked.findings(),
         checked.findingsNotListed(),
         checked.notExamined(),
         placement);

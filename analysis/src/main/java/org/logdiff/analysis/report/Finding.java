@@ -21,7 +21,6 @@ import org.logdiff.analysis.evidence.bulk.LazyList;
  * @param reasoning why we say so, in order
  * @param assumptions what an inference rests on; empty for an observation
  * @param effects what consumers see
- * @param remedy the steps of its partition's plan that are done for it, in order
  * @param readings if several remain: all of them, the likelier first; else empty
  * @param picture null if there is nothing to draw
  * @param timeline when it happened, as far as is known: the clauses of one sentence, in order
@@ -42,7 +41,6 @@ public record Finding(
     List<Step> reasoning,
     List<String> assumptions,
     List<Effect> effects,
-    List<String> remedy,
     List<Exhibit> exhibits,
     List<Reading> readings,
     Picture picture,
@@ -56,7 +54,6 @@ public record Finding(
     reasoning = LazyList.copyOf(reasoning);
     assumptions = LazyList.copyOf(assumptions);
     effects = LazyList.copyOf(effects);
-    remedy = List.copyOf(remedy);
     exhibits = LazyList.copyOf(exhibits);
     readings = LazyList.copyOf(readings);
     timeline = LazyList.copyOf(timeline);
@@ -76,7 +73,6 @@ public record Finding(
       List<Step> reasoning,
       List<String> assumptions,
       List<Effect> effects,
-      List<String> remedy,
       List<Exhibit> exhibits,
       List<Reading> readings,
       Picture picture,
@@ -95,7 +91,6 @@ public record Finding(
         reasoning,
         assumptions,
         effects,
-        remedy,
         exhibits,
         readings,
         picture,
@@ -118,7 +113,6 @@ public record Finding(
       List<Step> reasoning,
       List<String> assumptions,
       List<Effect> effects,
-      List<String> remedy,
       List<Exhibit> exhibits,
       List<Reading> readings,
       Picture picture,
@@ -136,7 +130,6 @@ public record Finding(
         reasoning,
         assumptions,
         effects,
-        remedy,
         exhibits,
         readings,
         picture,
@@ -174,11 +167,6 @@ public record Finding(
         .readings(otherReadings)
         .confidence(isOneOfSeveral ? Confidence.INFERRED : confidence)
         .build();
-  }
-
-  /** The same finding with other things to do. */
-  public Finding withRemedy(List<String> steps) {
-    return toBuilder().remedy(steps).build();
   }
 
   /** The same finding with another detail. */
@@ -236,7 +224,6 @@ public record Finding(
         .reasoning(reasoning)
         .assumptions(assumptions)
         .effects(effects)
-        .remedy(remedy)
         .exhibits(exhibits)
         .readings(readings)
         .picture(picture)

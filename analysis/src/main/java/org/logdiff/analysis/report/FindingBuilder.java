@@ -21,7 +21,6 @@ public final class FindingBuilder {
   private List<Step> reasoning = List.of();
   private List<String> assumptions = List.of();
   private List<Effect> effects = List.of();
-  private List<String> remedy = List.of();
   private List<Exhibit> exhibits = List.of();
   private List<Reading> readings = List.of();
   private Picture picture;
@@ -87,11 +86,6 @@ public final class FindingBuilder {
 
   public FindingBuilder effects(List<Effect> all) {
     effects = all;
-    return this;
-  }
-
-  public FindingBuilder remedy(List<String> steps) {
-    remedy = steps;
     return this;
   }
 
@@ -164,7 +158,6 @@ public final class FindingBuilder {
         reasoning,
         assumptions,
         effects,
-        remedy,
         exhibits,
         readings,
         picture,

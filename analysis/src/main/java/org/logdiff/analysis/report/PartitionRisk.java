@@ -21,7 +21,6 @@ import org.logdiff.analysis.evidence.bulk.LazyList;
  * @param held markers that a replica needs and that cannot go as long as records of their
  *     transaction are the latest of their keys
  * @param findings replicas that cannot catch up cleanly any more, and cleaners that stand still
- * @param remedy what to do, in order; empty if nothing is needed
  * @param errorsElsewhere findings of severity error that the comparison has, and that are no risk
  *     any more but have come true
  * @param errors those findings
@@ -45,7 +44,6 @@ public record PartitionRisk(
     long keptNotListed,
     long held,
     List<Finding> findings,
-    List<OverallRemedy.Step> remedy,
     long errorsElsewhere,
     List<NotExamined> notExamined,
     List<Finding> errors,
@@ -64,8 +62,31 @@ public record PartitionRisk(
     atRisk = List.copyOf(atRisk);
     kept = List.copyOf(kept);
     findings = LazyList.copyOf(findings);
-    remedy = List.copyOf(remedy);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** The same risk with the comparison that it was assessed from. */
+  public PartitionRisk withCompared(PartitionReport report) {
+    return new PartitionRisk(
+        partition,
+        topicId,
+        answer,
+        replicas,
+        replicasAssigned,
+        settings,
+        atRisk,
+        atRiskNotListed,
+        kept,
+        keptNotListed,
+        held,
+        findings,
+        errorsElsewhere,
+        notExamined,
+        errors,
+        absent,
+        report,
+        unreadTombstones,
+        retention);
   }
 
   /**

@@ -2,7 +2,6 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 
@@ -20,16 +19,6 @@ public final class Trust {
 
   public static Trust of(PartitionReport partition) {
     return new Trust(Assessment.of(PartitionFacts.of(partition)));
-  }
-
-  /** Whether a finding says that its replica lacks something, which another could give it. */
-  public static boolean needsHealing(Finding finding) {
-    return KindMeaning.of(finding).isLack();
-  }
-
-  /** Whether a finding raises the question who is right. */
-  public static boolean isShakenBy(Finding finding) {
-    return KindMeaning.asksWhoIsCorrect(finding);
   }
 
   /** Those that nothing speaks against. The plan may still ask before it copies them. */

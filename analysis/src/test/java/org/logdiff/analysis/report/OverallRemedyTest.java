@@ -2,19 +2,21 @@ package org.logdiff.analysis.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.Planned;
 import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.words.Remedies;
+import org.logdiff.analysis.advice.plan.words.ReplicaWords;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.format.Bytes;
 
@@ -42,8 +44,7 @@ class OverallRemedyTest {
   })
   void byWhatWasFound(String found, String truthful, String actions) {
     assertEquals(
-        truthful == null ? "" : truthful,
-        String.join(" ", OverallRemedy.of(partition(found)).truthful()));
+        truthful == null ? "" : truthful, String.join(" ", Planned.truthful(partition(found))));
     assertEquals(
         actions,
         String.join(" ", types(partition(found)).stream().map(id -> id.split("-")[0]).toList()));
@@ -56,22 +57,19 @@ class OverallRemedyTest {
   }
 
   private static List<String> titles(PartitionReport partition) {
-    return OverallRemedy.of(partition).actions().stream().map(OverallRemedy.Action::title).toList();
+    return Planned.of(partition).result().plan().steps().stream()
+        .flatMap(
+            step ->
+                Stream.concat(
+                    step.inOrder().stream().map(each -> Remedies.title(each, false)),
+                    step.alternatives().stream().map(each -> Remedies.title(each, true))))
+        .toList();
   }
 
-  /** The last of the steps of the action whose title begins so. */
+  /** The last command of the action whose title begins so. */
   private static String command(PartitionReport partition, String title) {
-    List<OverallRemedy.Step> steps =
-        OverallRemedy.of(partition).actions().stream()
-            .filter(action -> action.title().startsWith(title))
-            .findFirst()
-            .orElseThrow()
-            .steps();
-    return steps.stream()
-        .map(OverallRemedy.Step::command)
-        .filter(Objects::nonNull)
-        .reduce((first, last) -> last)
-        .orElseThrow();
+    List<String> commands = Planned.of(partition).commands(title);
+    return commands.get(commands.size() - 1);
   }
 
   /** Nobody is rebuilt from one that is at fault by another reading, and no such key is deleted. */
@@ -88,13 +86,12 @@ class OverallRemedyTest {
             "foo-3",
             List.of(replica(1, 20, 20), replica(2, 20, 20), replica(3, 20, 20)),
             List.of(disputed));
-    OverallRemedy remedy = OverallRemedy.of(partition);
-    assertEquals(List.of(), remedy.truthful());
+    assertEquals(List.of(), Planned.truthful(partition));
     assertTrue(types(partition).contains("choose-values"));
     assertTrue(
         titles(partition).stream()
             .noneMatch(title -> title.matches("(Or r|R)ebuild .*|(Or w|W)rite .*")));
-    assertEquals(List.of(), OverallRemedy.lostDeletions(partition));
+    assertEquals(List.of(), Planned.assessmentOf(partition).deletedKeys());
   }
 
   @ParameterizedTest
@@ -102,7 +99,7 @@ class OverallRemedyTest {
       value = FindingKind.class,
       names = {"DIVERGED_TAIL", "TORN_TAIL", "STALLED_CLEANER", "LINGERING_TOMBSTONES"})
   void nothingToHeal(FindingKind kind) {
-    assertNull(OverallRemedy.of(partition(kind + " k2")));
+    assertFalse(Planned.asksWhoIsCorrect(partition(kind + " k2")));
   }
 
   /** An ABORT would go to the correct replicas too. */
@@ -125,7 +122,7 @@ class OverallRemedyTest {
             transactions(outcome),
             null,
             lost.background());
-    assertFalse(OverallRemedy.of(partition).toString().contains("kafka-transactions.sh"));
+    assertFalse(Planned.of(partition).text().contains("kafka-transactions.sh"));
   }
 
   /** One that ends earlier may still miss what it has not received yet. */
@@ -148,10 +145,11 @@ class OverallRemedyTest {
             .at(offset)
             .key(new KeyEvidence(Bytes.ofUtf8("k")))
             .build();
-    OverallRemedy remedy = OverallRemedy.of(partition("foo-3", replicas, List.of(lost)));
-    assertEquals(truthful == null ? "" : truthful, String.join(" ", remedy.truthful()));
+    PartitionReport partition = partition("foo-3", replicas, List.of(lost));
+    String truth = new ReplicaWords(Planned.assessmentOf(partition)).inWords();
+    assertEquals(truthful == null ? "" : truthful, String.join(" ", Planned.truthful(partition)));
     for (String part : said.split("\\|")) {
-      assertTrue(remedy.truth().contains(part), remedy.truth());
+      assertTrue(truth.contains(part), truth);
     }
   }
 
@@ -227,10 +225,7 @@ class OverallRemedyTest {
 
   @Test
   void theMetadataLogIsNeverMovedAway() {
-    String actions =
-        OverallRemedy.of(partition("__cluster_metadata-0", "DAMAGED_BATCH k2"))
-            .actions()
-            .toString();
+    String actions = Planned.of(partition("__cluster_metadata-0", "DAMAGED_BATCH k2")).text();
     assertTrue(actions.contains("kafka-metadata-quorum.sh"), actions);
     assertFalse(actions.contains("mv ") || actions.contains("--topic"), actions);
   }

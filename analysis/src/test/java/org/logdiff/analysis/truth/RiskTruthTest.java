@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Planned;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.RiskAssessment;
 import org.logdiff.analysis.RiskRequest;
@@ -122,7 +123,8 @@ class RiskTruthTest {
     assertEquals(3, risk.maxTombstoneRemovalOffset());
     assertEquals(20, risk.maxTransactionRemovalOffset());
     assertTrue(
-        risk.remedy().stream().anyMatch(step -> step.text().startsWith("Pause compaction of foo")));
+        Planned.of(risk).advice().stream()
+            .anyMatch(step -> step.title().startsWith("Pause compaction of foo")));
   }
 
   /** Broker 3's cleaner has been there: the time left is till the horizon that it stamped. */
@@ -152,14 +154,11 @@ class RiskTruthTest {
       assertEquals(List.of(), risk.atRisk(), name);
       assertEquals(List.of(3L), risk.kept().stream().map(RecordAtRisk::offset).toList(), name);
       assertTrue(
-          risk.remedy().stream()
-              .noneMatch(
-                  step ->
-                      TOOLS
-                          .pauseCompaction(List.of("foo"), Map.of())
-                          .text()
-                          .equals(step.command())),
-          risk.remedy()::toString);
+          Planned.of(risk)
+              .text()
+              .lines()
+              .noneMatch(TOOLS.pauseCompaction(List.of("foo"), Map.of()).text()::equals),
+          Planned.of(risk)::text);
     }
     PartitionRisk gone = assess(Samples.named("tombstone-gone-before-catch-up"), stopped);
     assertEquals(PartitionRisk.Answer.AT_RISK, gone.answer(), "what is gone does not come back");
@@ -194,12 +193,13 @@ class RiskTruthTest {
     }
     assertEquals(List.of(), tombstone.goneFrom());
     assertTrue(
-        risk.remedy().stream()
+        Planned.of(risk)
+            .text()
+            .lines()
             .anyMatch(
-                step ->
-                    step.text()
-                        .matches(".* may remove what it needs from 2026-12-01 21:47:47 UTC on.*")),
-        risk.remedy()::toString);
+                line ->
+                    line.matches(".* may remove what it needs from 2026-12-01 21:47:47 UTC on.*")),
+        Planned.of(risk)::text);
   }
 
   /** As Kafka's own dump tool gave it at the capture. */
@@ -227,8 +227,9 @@ class RiskTruthTest {
         risk.findings().stream().map(Finding::kind).anyMatch(kind::equals),
         () -> risk.findings().toString());
     assertTrue(
-        risk.remedy().stream().anyMatch(step -> step.text().startsWith("Do not start kafka2")),
-        risk.remedy()::toString);
+        Planned.of(risk).advice().stream()
+            .anyMatch(step -> step.title().startsWith("Do not start kafka2")),
+        Planned.of(risk)::text);
   }
 
   @Test

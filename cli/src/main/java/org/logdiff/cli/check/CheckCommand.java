@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
@@ -142,18 +143,12 @@ public final class CheckCommand extends ConsoleCommand {
                 Progress.NONE);
     // A redacted report has fingerprints of its own.
     KnownInReport inRedacted = new KnownInReport(fingerprints);
-    CheckReport report =
-        inRedacted.without(
-            redaction.of(
-                unknown.report(),
-                CheckReport.class,
-                each -> Checkup.resultOf(console.view(), each)));
+    Function<CheckReport, Result<CheckReport>> resultOf =
+        each -> Checkup.resultOf(console.view(), each);
+    Result<CheckReport> redacted = redaction.of(unknown, CheckReport.class, resultOf);
+    CheckReport report = inRedacted.without(redacted.report());
     Result<CheckReport> shown =
-        Results.revised(
-            unknown,
-            report,
-            inRedacted.without(redaction.ofStarts(unknown)),
-            each -> Checkup.resultOf(console.view(), each));
+        Results.revised(redacted, report, inRedacted.without(redacted.ofStarts()), resultOf);
     boolean written =
         form.write(
             console,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
@@ -34,12 +35,13 @@ public record CheckJson(
 
   public static CheckJson of(Result<CheckReport> result, ToolJson tool, GivenInputs inputs) {
     CheckReport report = result.report();
+    Remedies remedies = new Remedies(result);
     return new CheckJson(
         SCHEMA,
         tool,
         report.level().name().toLowerCase(Locale.ROOT),
-        report.logDirs().stream().map(LogDirJson::of).toList(),
-        report.partitions().stream().map(CheckedPartitionJson::of).toList(),
+        report.logDirs().stream().map(each -> LogDirJson.of(each, remedies)).toList(),
+        report.partitions().stream().map(each -> CheckedPartitionJson.of(each, remedies)).toList(),
         PlanJson.of(result.plan(), NO_KEYS, inputs),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
@@ -47,11 +49,11 @@ public record CheckJson(
 
   /** The files of a log dir that belong to no partition. */
   record LogDirJson(@BrokerName String name, String path, List<FindingJson> findings) {
-    static LogDirJson of(CheckedLogDir logDir) {
+    static LogDirJson of(CheckedLogDir logDir, Remedies remedies) {
       return new LogDirJson(
           logDir.name(),
           logDir.path().toString(),
-          logDir.findings().stream().map(f -> FindingJson.of(f, NO_KEYS)).toList());
+          logDir.findings().stream().map(f -> FindingJson.of(f, remedies.of(f), NO_KEYS)).toList());
     }
   }
 
@@ -63,14 +65,14 @@ public record CheckJson(
       List<FindingJson> findings,
       long findingsNotListed,
       List<NotExaminedJson> notExamined) {
-    static CheckedPartitionJson of(CheckedPartition checked) {
+    static CheckedPartitionJson of(CheckedPartition checked, Remedies remedies) {
       return new CheckedPartitionJson(
           checked.partition(),
           checked.topicId(),
           Optional.ofNullable(checked.replica())
               .map(replica -> ReplicaJson.of(replica, Optional.empty()))
               .orElse(null),
-          checked.findings().stream().map(f -> FindingJson.of(f, NO_KEYS)).toList(),
+          checked.findings().stream().map(f -> FindingJson.of(f, remedies.of(f), NO_KEYS)).toList(),
           checked.findingsNotListed(),
           checked.notExamined().stream().map(NotExaminedJson::of).toList());
     }

@@ -417,8 +417,7 @@ public final class CompareCommand extends ConsoleCommand {
     if (!output.wantsJson()) {
       return status.code();
     }
-    JsonSize.warning(Excerpt.of(shown, chosenFindings).report(), maxKeys, keys)
-        .ifPresent(console::advise);
+    JsonSize.warning(Excerpt.of(shown, chosenFindings), maxKeys, keys).ifPresent(console::advise);
     Result<ComparisonReport> whole =
         compared
             .withAllFindings()

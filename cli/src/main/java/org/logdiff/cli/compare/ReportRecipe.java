@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -136,18 +137,17 @@ public record ReportRecipe(
   /** A redacted report has fingerprints of its own, which may be known too. */
   public Result<ComparisonReport> redacted(
       EvidenceView view, Result<ComparisonReport> finished, Redaction redaction) {
-    return redaction == Redaction.NONE
-        ? finished
-        : Results.revised(
-            finished,
-            redaction
-                .of(
-                    finished.report(),
-                    ComparisonReport.class,
-                    report -> Comparison.resultOf(view, report))
-                .without(known),
-            new KnownInReport(known).without(redaction.ofStarts(finished)),
-            report -> Comparison.resultOf(view, report));
+    if (redaction == Redaction.NONE) {
+      return finished;
+    }
+    Function<ComparisonReport, Result<ComparisonReport>> resultOf =
+        report -> Comparison.resultOf(view, report);
+    Result<ComparisonReport> redacted = redaction.of(finished, ComparisonReport.class, resultOf);
+    return Results.revised(
+        redacted,
+        redacted.report().without(known),
+        new KnownInReport(known).without(redacted.ofStarts()),
+        resultOf);
   }
 
   /** The recipe as the JSON of a report has it. */

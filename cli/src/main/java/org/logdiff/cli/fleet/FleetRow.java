@@ -2,18 +2,17 @@ package org.logdiff.cli.fleet;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Plan;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
+import org.logdiff.analysis.advice.plan.words.Remedies;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -117,7 +116,8 @@ public record FleetRow(
     PartitionResult result = outcome.result().orElseThrow();
     PartitionSummary summary = new PartitionSummary(report, result);
     ListedFindings listed = new ListedFindings(report.findings(), LISTED_KEYS);
-    Optional<Brief> brief = ReleasedRecords.brief(result);
+    Assessment assessment = result.assessment();
+    boolean needsAttention = assessment.needsAttention();
     return new FleetRow(
         cluster,
         report.partition(),
@@ -125,14 +125,12 @@ public record FleetRow(
             ? word(report.verdict())
             : FAILED,
         summary.bytes(),
-        brief.isEmpty() ? null : summary.gravity(),
+        needsAttention ? summary.gravity() : null,
         summary.consequence().orElse(null),
-        brief.map(Brief::wrong).orElse(List.of()).stream().map(names::stored).toList(),
-        result.assessment().names(ReplicaState.PROBABLY_WRONG).stream().map(names::stored).toList(),
-        brief.map(Brief::right).orElse(List.of()).stream().map(names::stored).toList(),
-        brief
-            .map(any -> String.join("; ", ReleasedRecords.urgent(planOf.apply(result))))
-            .orElse(null),
+        needsAttention ? stored(assessment.names(ReplicaState.WRONG), names) : List.of(),
+        stored(assessment.names(ReplicaState.PROBABLY_WRONG), names),
+        needsAttention ? stored(assessment.correctNames(), names) : List.of(),
+        needsAttention ? Remedies.urgent(planOf.apply(result)) : null,
         listed.findings().stream().map(finding -> RowFinding.of(finding, listed, names)).toList(),
         report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
@@ -190,5 +188,9 @@ public record FleetRow(
 
   private static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static List<String> stored(List<String> replicas, BrokerNames names) {
+    return replicas.stream().map(names::stored).toList();
   }
 }

@@ -330,12 +330,8 @@ public final class RiskCommand extends ConsoleCommand {
     KeyDisclosure keys =
         new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);
     Result<RiskReport> shown =
-        Results.revised(
-            result,
-            redaction.of(
-                report, RiskReport.class, each -> RiskAssessment.resultOf(console.view(), each)),
-            redaction.ofStarts(result),
-            each -> RiskAssessment.resultOf(console.view(), each));
+        redaction.of(
+            result, RiskReport.class, each -> RiskAssessment.resultOf(console.view(), each));
     return ExitStatus.of(report).and(write(shown, keys, tool(redaction), detail)).code();
   }
 

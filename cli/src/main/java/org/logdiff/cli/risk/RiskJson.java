@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
-import org.logdiff.analysis.report.OverallRemedy.Step;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
@@ -21,6 +20,8 @@ import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
+import org.logdiff.cli.output.json.RemedyJson;
+import org.logdiff.cli.output.json.RemedyJson.StepJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
@@ -44,6 +45,7 @@ public record RiskJson(
   public static RiskJson of(
       Result<RiskReport> result, ToolJson tool, KeyDisclosure keys, GivenInputs inputs) {
     RiskReport report = result.report();
+    Remedies remedies = new Remedies(result);
     return new RiskJson(
         SCHEMA,
         tool,
@@ -54,8 +56,9 @@ public record RiskJson(
                 partition ->
                     PartitionRiskJson.of(
                         partition,
-                        ReleasedRecords.steps(
+                        RemedyJson.steps(
                             result.partition(partition.partition()).plan(), inputs::stating),
+                        remedies,
                         report.atMs(),
                         keys))
             .toList(),
@@ -99,7 +102,12 @@ public record RiskJson(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RetentionJson> retention,
       List<NotExaminedJson> notExamined) {
     static PartitionRiskJson of(
-        PartitionRisk risk, List<Step> remedy, long atMs, KeyDisclosure keys) {
+        PartitionRisk risk,
+        List<StepJson> remedy,
+        Remedies remedies,
+        long atMs,
+        KeyDisclosure keys) {
+
       return new PartitionRiskJson(
           risk.partition(),
           risk.topicId(),
@@ -114,11 +122,11 @@ public record RiskJson(
           risk.kept().stream().map(r -> RecordJson.of(risk.partition(), r, atMs, keys)).toList(),
           risk.keptNotListed(),
           risk.held(),
-          FindingJson.ofAll(risk.findings(), keys),
+          FindingJson.ofAll(risk.findings(), remedies, keys),
           remedy.stream().map(PartitionRiskJson::sentence).toList(),
-          remedy.stream().map(Step::command).filter(Objects::nonNull).toList(),
+          remedy.stream().map(StepJson::command).filter(Objects::nonNull).toList(),
           risk.errorsElsewhere(),
-          FindingJson.ofAll(risk.errors(), keys),
+          FindingJson.ofAll(risk.errors(), remedies, keys),
           risk.absent().stream()
               .map(
                   each ->
@@ -140,7 +148,7 @@ public record RiskJson(
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
 
-    private static String sentence(Step step) {
+    private static String sentence(StepJson step) {
       return step.text() + (step.command() == null ? "" : " " + step.command());
     }
   }

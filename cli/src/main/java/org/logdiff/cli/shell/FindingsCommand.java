@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -138,6 +139,7 @@ final class FindingsCommand extends ShowingCommand {
     Result<ComparisonReport> result =
         comparisons.detailed(session().settings().showsValues(), false, true, Set.of()).getValue();
     JsonRows lines = new JsonRows(session());
+    Remedies remedies = new Remedies(result);
     boolean isAnyListed = false;
     for (Comparisons.Numbered example : Comparisons.numbered(result)) {
       for (Finding finding : ListedFindings.allOf(List.of(example.finding()))) {
@@ -146,7 +148,7 @@ final class FindingsCommand extends ShowingCommand {
         }
         Comparisons.Numbered each = example.with(finding);
         if (hasAllWords(each, subject(each), finding)) {
-          lines.finding(each);
+          lines.finding(each, remedies.of(example.finding()));
           isAnyListed = true;
         }
       }

@@ -3,6 +3,7 @@ package org.logdiff.cli.shell;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.inspect.Item;
@@ -38,13 +39,13 @@ record JsonRows(ShellSession session) {
         session.holdings().names());
   }
 
-  void finding(Comparisons.Numbered each) throws IOException {
+  void finding(Comparisons.Numbered each, List<String> remedy) throws IOException {
     write(
         new OfFinding(
             "finding",
             each.number() == 0 ? null : each.number(),
             each.partition(),
-            FindingJson.of(each.finding(), session.settings().keys())),
+            FindingJson.of(each.finding(), remedy, session.settings().keys())),
         session.comparedNames(each.partition()));
   }
 

@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.inspect.Item;
@@ -220,6 +221,15 @@ final class ReplicaLists {
 
   private void json() throws IOException {
     JsonRows lines = new JsonRows(session);
+    Remedies remedies =
+        new Remedies(
+            session
+                .position()
+                .partition()
+                .flatMap(partition -> session.comparisonOf(partition.toString()))
+                .filter(compared -> !missing.isEmpty())
+                .map(compared -> compared.result().firstPlanned())
+                .orElse(List.of()));
     for (AlignedBatches.Row row = next(); row != null; row = next()) {
       for (Map.Entry<Integer, Item.Batch> copy : row.batches().entrySet()) {
         LogEntry marker =
@@ -229,7 +239,8 @@ final class ReplicaLists {
         lines.item(names.get(copy.getKey()), marker == null ? copy.getValue() : marker.item());
       }
       for (MissingMarker marker : missingAt(row)) {
-        lines.finding(marker.found().get());
+        Comparisons.Numbered found = marker.found().get();
+        lines.finding(found, remedies.of(found.finding()));
       }
     }
   }

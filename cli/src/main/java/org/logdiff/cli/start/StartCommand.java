@@ -243,11 +243,6 @@ public final class StartCommand extends ConsoleCommand {
     form.reportFailures(
         console, found.failures(), found.brokers().isEmpty() && found.notExamined().isEmpty());
     Redaction redaction = privacy.redaction().numbering(console.view(), comparison.directories());
-    StartReport redacted =
-        redaction.of(
-            new KnownInReport(fingerprints).without(found), StartReport.class, Starts::resultOf);
-    // A redacted report has fingerprints of its own.
-    StartReport report = new KnownInReport(fingerprints).without(redacted);
     GivenCluster given =
         new GivenCluster(
             console.view(),
@@ -256,9 +251,15 @@ public final class StartCommand extends ConsoleCommand {
             request.namesNodes(),
             console.brokerNames(),
             request.atMs());
-    Result<StartReport> shown =
+    Result<StartReport> unknown =
         Results.revised(
-            given.complete(result, fingerprints, Progress.NONE), report, Starts::resultOf);
+            given.complete(result, fingerprints, Progress.NONE),
+            new KnownInReport(fingerprints).without(found),
+            Starts::resultOf);
+    Result<StartReport> redacted = redaction.of(unknown, StartReport.class, Starts::resultOf);
+    // A redacted report has fingerprints of its own.
+    StartReport report = new KnownInReport(fingerprints).without(redacted.report());
+    Result<StartReport> shown = Results.revised(redacted, report, Starts::resultOf);
     ToolJson tool = tool(redaction);
     boolean isWritten =
         form.write(

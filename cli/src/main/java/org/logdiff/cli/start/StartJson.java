@@ -3,6 +3,7 @@ package org.logdiff.cli.start;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.command.start.Recovery;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.assess.CitedFindings;
@@ -40,14 +41,15 @@ public record StartJson(
 
   public static StartJson of(Result<StartReport> result, ToolJson tool, GivenInputs inputs) {
     StartReport report = result.report();
+    Remedies remedies = new Remedies(result);
     return new StartJson(
         SCHEMA,
         tool,
         report.atMs(),
         word(report.answer()),
-        report.brokers().stream().map(BrokerJson::of).toList(),
+        report.brokers().stream().map(each -> BrokerJson.of(each, remedies)).toList(),
         report.quorum().stream().map(MetadataCopyJson::of).toList(),
-        findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding)),
+        findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding), remedies),
         PlanJson.of(result.plan(), KeyDisclosure.of(false), inputs),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
@@ -81,8 +83,8 @@ public record StartJson(
     return Names.of(constant).replace('_', '-');
   }
 
-  private static List<FindingJson> findings(Stream<Finding> findings) {
-    return FindingJson.ofAll(findings.toList(), KeyDisclosure.of(false));
+  private static List<FindingJson> findings(Stream<Finding> findings, Remedies remedies) {
+    return FindingJson.ofAll(findings.toList(), remedies, KeyDisclosure.of(false));
   }
 
   public record MetadataCopyJson(
@@ -143,7 +145,7 @@ public record StartJson(
       List<FindingJson> findings,
       boolean mustNotStart,
       List<GapJson> unverifiedGaps) {
-    static BrokerJson of(StartReport.StartedBroker broker) {
+    static BrokerJson of(StartReport.StartedBroker broker, Remedies remedies) {
       return new BrokerJson(
           broker.name(),
           broker.processStarts(),
@@ -168,7 +170,8 @@ public record StartJson(
               Stream.concat(
                       broker.findings().stream(),
                       broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
-                  .sorted(PartitionReport.ORDER)),
+                  .sorted(PartitionReport.ORDER),
+              remedies),
           broker.mustNotStart(),
           broker.balances().stream()
               .flatMap(

@@ -17,7 +17,6 @@ import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
 import org.logdiff.analysis.advice.plan.OpenTransactionResults;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.advice.plan.Results;
 import org.logdiff.analysis.command.start.GivenCluster;
 import org.logdiff.analysis.diagnosis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
@@ -396,7 +395,7 @@ public final class TxnsCommand extends ConsoleCommand {
                 console.brokerNames(),
                 System.currentTimeMillis())
             .complete(planned.apply(found), Set.of(), Progress.NONE);
-    return Results.revised(result, redaction.of(found, type), redaction.ofStarts(result), planned);
+    return redaction.of(result, type, planned);
   }
 
   private ExitStatus write(

@@ -91,7 +91,6 @@ record StoredMarkers(List<StoredFindings> stored) {
         reasoning,
         finding.assumptions(),
         finding.effects(),
-        finding.remedy(),
         finding.exhibits(),
         List.of(),
         finding.picture(),

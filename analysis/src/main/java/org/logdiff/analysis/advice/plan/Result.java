@@ -21,6 +21,7 @@ public final class Result<R> {
   private final List<PartitionFacts> ofStarts;
   private final Plan plan;
   private final ClusterIsrs isrs;
+  private final List<PartitionResult> firstPlanned;
 
   Result(
       R report,
@@ -28,7 +29,7 @@ public final class Result<R> {
       List<PartitionResult> planned,
       List<PartitionFacts> ofStarts,
       Plan plan) {
-    this(report, partitions, planned, ofStarts, plan, ClusterIsrs.UNKNOWN);
+    this(report, partitions, planned, ofStarts, plan, ClusterIsrs.UNKNOWN, partitions);
   }
 
   private Result(
@@ -37,7 +38,9 @@ public final class Result<R> {
       List<PartitionResult> planned,
       List<PartitionFacts> ofStarts,
       Plan plan,
-      ClusterIsrs isrs) {
+      ClusterIsrs isrs,
+      List<PartitionResult> firstPlanned) {
+    this.firstPlanned = List.copyOf(firstPlanned);
     this.isrs = isrs;
     this.report = report;
     this.partitions = List.copyOf(partitions);
@@ -80,6 +83,19 @@ public final class Result<R> {
     return ofStarts;
   }
 
+  /**
+   * The partitions as they were planned when their findings were made. A finding's remedy is read
+   * from these, so it does not depend on {@code --known} or on a state file.
+   */
+  public List<PartitionResult> firstPlanned() {
+    return firstPlanned;
+  }
+
+  /** The same result, whose findings were made with these partitions. */
+  public Result<R> withFirstPlanned(List<PartitionResult> first) {
+    return new Result<>(report, partitions, planned, ofStarts, plan, isrs, first);
+  }
+
   /** The partitions from which the plan was merged. */
   List<PartitionResult> planned() {
     return planned;
@@ -93,6 +109,7 @@ public final class Result<R> {
   Result<R> knowing(ClusterIsrs known) {
     return known.equals(isrs)
         ? this
-        : new Result<>(report, partitions, planned, ofStarts, plan.knowing(known), known);
+        : new Result<>(
+            report, partitions, planned, ofStarts, plan.knowing(known), known, firstPlanned);
   }
 }

@@ -31,16 +31,17 @@ public final class Results {
     return ofStarts.isEmpty()
         ? result
         : new Result<>(
-            result.report(),
-            result.partitions(),
-            result.planned(),
-            ofStarts,
-            WholeBrokerPlanner.of(result.plan(), result.planned(), ofStarts));
+                result.report(),
+                result.partitions(),
+                result.planned(),
+                ofStarts,
+                WholeBrokerPlanner.of(result.plan(), result.planned(), ofStarts))
+            .withFirstPlanned(result.firstPlanned());
   }
 
   /**
-   * The result for another form of a report, such as a redacted one. If nothing has changed, the
-   * earlier result is returned, and nothing is assessed again.
+   * The result for another form of a report, such as one without its known findings. If nothing has
+   * changed, the earlier result is returned, and nothing is assessed again.
    *
    * @param resultOf the command's way from a report to its result
    */
@@ -48,7 +49,18 @@ public final class Results {
       Result<R> earlier, R report, List<PartitionFacts> ofStarts, Function<R, Result<R>> resultOf) {
     return Objects.equals(report, earlier.report()) && ofStarts.equals(earlier.ofStarts())
         ? earlier
-        : withStarts(resultOf.apply(report), ofStarts).knowing(earlier.isrs());
+        : withStarts(resultOf.apply(report), ofStarts)
+            .knowing(earlier.isrs())
+            .withFirstPlanned(earlier.firstPlanned());
+  }
+
+  /**
+   * The result for the redacted form of a report. It keeps no partition of the plain result,
+   * because their sentences have the hidden names.
+   */
+  public static <R> Result<R> redacted(
+      Result<R> plain, R report, List<PartitionFacts> ofStarts, Function<R, Result<R>> resultOf) {
+    return withStarts(resultOf.apply(report), ofStarts).knowing(plain.isrs());
   }
 
   /**
@@ -56,7 +68,8 @@ public final class Results {
    * report, because a finding that is left out can still make a step unsafe.
    */
   public static <R> Result<R> excerpt(Result<R> whole, R part) {
-    return new Result<>(part, whole.partitions(), whole.planned(), whole.ofStarts(), whole.plan());
+    return new Result<>(part, whole.partitions(), whole.planned(), whole.ofStarts(), whole.plan())
+        .withFirstPlanned(whole.firstPlanned());
   }
 
   /**

@@ -22,6 +22,7 @@ import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.check.QuotedCheck;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.start.QuotedStart;
@@ -41,7 +42,7 @@ import org.logdiff.analysis.evidence.replica.slim.SlimManifest;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.copy.FileWatch;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Overview;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
@@ -345,7 +346,7 @@ public final class SlimCollector {
         (int) asked().count(),
         logBytes,
         copies.stream().mapToLong(CopyWriter::verbatimBytes).sum(),
-        Overview.errors(
+        FurtherKeys.count(
             check.stream()
                 .flatMap(
                     report ->
@@ -353,7 +354,8 @@ public final class SlimCollector {
                             report.logDirs().stream().map(CheckedLogDir::findings),
                             report.partitions().stream().map(CheckedPartition::findings)))
                 .flatMap(List::stream)
-                .toList()),
+                .toList(),
+            Severity.ERROR),
         Stream.of(
                 sources.stream().flatMap(source -> source.notes.stream()),
                 check.flatMap(SlimCollector::preallocatedSpace).stream(),

@@ -29,6 +29,7 @@ import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -43,7 +44,14 @@ import org.logdiff.format.disk.EvidenceView;
 public record CheckedTruncations(EvidenceView view, CheckRequest request, BrokerNames names) {
   public Result<CheckReport> addedTo(Result<CheckReport> checked, Progress progress) {
     CheckReport report = checked.report();
-    Map<String, PartitionReport> compared = compare(candidatesIn(report), progress);
+    List<TopicPartition> candidates = candidatesIn(report);
+    if (candidates.isEmpty()) {
+      return checked;
+    }
+    Result<ComparisonReport> comparison = compare(candidates, progress);
+    Map<String, PartitionReport> compared =
+        comparison.report().partitions().stream()
+            .collect(Collectors.toMap(PartitionReport::partition, each -> each));
     List<CheckedPartition> partitions =
         report.partitions().stream()
             .map(
@@ -55,13 +63,16 @@ public record CheckedTruncations(EvidenceView view, CheckRequest request, Broker
     return partitions.equals(report.partitions())
         ? checked
         : Checkup.resultOf(
-            view,
-            new CheckReport(
-                report.level(),
-                report.logDirs(),
-                partitions,
-                report.failures(),
-                report.notExamined()));
+                view,
+                new CheckReport(
+                    report.level(),
+                    report.logDirs(),
+                    partitions,
+                    report.failures(),
+                    report.notExamined()))
+            .withFirstPlanned(
+                Stream.concat(checked.firstPlanned().stream(), comparison.firstPlanned().stream())
+                    .toList());
   }
 
   private List<TopicPartition> candidatesIn(CheckReport report) {
@@ -102,25 +113,18 @@ public record CheckedTruncations(EvidenceView view, CheckRequest request, Broker
     }
   }
 
-  private Map<String, PartitionReport> compare(List<TopicPartition> partitions, Progress progress) {
-    if (partitions.isEmpty()) {
-      return Map.of();
-    }
+  private Result<ComparisonReport> compare(List<TopicPartition> partitions, Progress progress) {
     ComparisonRequest.Builder comparison =
         ComparisonRequest.builder().threads(request.threads()).config(request.config());
     partitions.forEach(each -> comparison.partition(each.toString()));
     return Comparison.result(
-            view,
-            comparison
-                .build()
-                .withDirectories(request.paths())
-                .withItemized(false)
-                .withBrokerNames(names),
-            progress)
-        .report()
-        .partitions()
-        .stream()
-        .collect(Collectors.toMap(PartitionReport::partition, each -> each));
+        view,
+        comparison
+            .build()
+            .withDirectories(request.paths())
+            .withItemized(false)
+            .withBrokerNames(names),
+        progress);
   }
 
   private static CheckedPartition with(CheckedPartition checked, PartitionReport compared) {

@@ -8,7 +8,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.diagnosis.check.start.Examination.CheckedLog;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;

@@ -30,8 +30,8 @@ import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.diagnosis.check.start.AccountedLog;
 import org.logdiff.analysis.diagnosis.check.start.BrokerTexts;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.check.start.DuplicateDirectories;
-import org.logdiff.analysis.diagnosis.check.start.Examination;
 import org.logdiff.analysis.diagnosis.check.start.HazardWords;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
 import org.logdiff.analysis.diagnosis.check.start.LogAccounting;
@@ -305,7 +305,7 @@ final class BrokerStart {
   }
 
   /** Has every record read that the broker will serve. */
-  Map<Path, Examination.CheckedLog> read(ReplicaExamination examination, Progress progress) {
+  Map<Path, CheckedLog> read(ReplicaExamination examination, Progress progress) {
     return examination.read(
         cluster.nodes().stream()
             .filter(node -> node == own || !FetchManifest.isIn(view, node.first()))
@@ -333,7 +333,7 @@ final class BrokerStart {
    * @param checked by directory; empty if the records were not read
    */
   StartReport.StartedBroker report(
-      ComparedReplicas compared, Map<Path, Examination.CheckedLog> checked, StartFacts facts)
+      ComparedReplicas compared, Map<Path, CheckedLog> checked, StartFacts facts)
       throws IOException {
     Broker broker = new Broker(name, nodeId().orElse(null));
     facts.addForecasts(elections.forecasts());
@@ -341,7 +341,7 @@ final class BrokerStart {
     for (LoadedLog log : servedLogs().toList()) {
       // A log that is known to have lost its end needs no second witness.
       Optional.ofNullable(checked.get(log.directory()))
-          .flatMap(Examination.CheckedLog::contradiction)
+          .flatMap(CheckedLog::contradiction)
           .filter(
               any ->
                   findings.getOrDefault(log.partition().toString(), List.of()).stream()

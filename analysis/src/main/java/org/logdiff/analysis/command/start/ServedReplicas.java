@@ -18,7 +18,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
-import org.logdiff.analysis.diagnosis.check.start.Examination;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.check.start.HazardWords;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -68,7 +68,7 @@ final class ServedReplicas {
    * @param checked empty if the log's records were not read
    * @param isSettled whether the account shows that the log lacks only intended offsets
    */
-  void add(ServedDamage damage, Optional<Examination.CheckedLog> checked, boolean isSettled)
+  void add(ServedDamage damage, Optional<CheckedLog> checked, boolean isSettled)
       throws IOException {
     String partition = damage.log().partition().toString();
     if (checked.isEmpty()) {
@@ -161,9 +161,7 @@ final class ServedReplicas {
         facts.add(partition, own.isEmpty() ? broker : brokerOf.apply(own.get(0)), both);
       }
       for (Finding finding : checked) {
-        StartReport.ReplicaError error = compared.errorOf(partition, finding, broker.nodeId());
-        facts.reportAs(finding, error.finding());
-        errors.add(error);
+        errors.add(compared.errorOf(partition, finding, broker.nodeId()));
       }
     }
     return all;

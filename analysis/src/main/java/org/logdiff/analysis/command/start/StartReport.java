@@ -81,20 +81,6 @@ public record StartReport(
       absent = List.copyOf(absent);
     }
 
-    /** The same broker with other findings and errors. */
-    public StartedBroker with(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
-      return new StartedBroker(
-          name,
-          processStarts,
-          logDirs,
-          logs,
-          otherFindings,
-          otherErrors,
-          balances,
-          absent,
-          uncheckedElections);
-    }
-
     /**
      * The same broker without its known findings. All offsets that rule out a green answer have a
      * finding, so the remaining findings decide.
@@ -148,20 +134,6 @@ public record StartReport(
 
   /** One of its log dirs. */
   public record StartedLogDir(Path path, boolean wasCleanShutdown, boolean goesOffline) {}
-
-  /** The same report with other forms of its brokers. */
-  StartReport with(List<StartedBroker> others) {
-    return new StartReport(
-        atMs,
-        others,
-        quorum,
-        otherErrors,
-        failures,
-        notExamined,
-        partitions,
-        areRecordsRead,
-        areReplicasCompared);
-  }
 
   public Answer answer() {
     Conclusion conclusion =

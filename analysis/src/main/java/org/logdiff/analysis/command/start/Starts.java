@@ -20,7 +20,7 @@ import org.logdiff.analysis.command.examination.ReplicaExamination;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
-import org.logdiff.analysis.diagnosis.check.start.Examination;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
 import org.logdiff.analysis.diagnosis.check.start.Quorum;
 import org.logdiff.analysis.diagnosis.invariant.ClusterWitnesses;
@@ -41,6 +41,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
@@ -62,9 +63,9 @@ public final class Starts {
   private final List<NotExamined> notes = new ArrayList<>();
 
   /** Null until the replay has begun. */
-  private StartFacts facts;
-
   private Progress simulation = Progress.NONE;
+
+  private List<PartitionReport> comparedPartitions = List.of();
 
   /** How the records are read, and who follows that. */
   public record Reading(ReplicaExamination examination, StartListener listener) {}
@@ -82,22 +83,20 @@ public final class Starts {
    * @param reading empty to simulate only the loading
    */
   public Result<StartReport> result(Optional<Reading> reading) {
-    StartReport report = replay(reading, Runtime.getRuntime().availableProcessors());
-    List<PartitionResult> partitions = partitionsOf(report);
-    return Results.of(
-        partitions.isEmpty()
-            ? report
-            : report.with(facts.withRemedies(report.brokers(), partitions)),
-        partitions);
+    Result<StartReport> result =
+        resultOf(replay(reading, Runtime.getRuntime().availableProcessors()));
+    // A finding of the comparison has the same remedy as in the report of compare.
+    Stream<PartitionResult> ofComparison =
+        comparedPartitions.stream()
+            .filter(each -> !each.findings().isEmpty())
+            .map(each -> Planner.resultOf(PartitionFacts.of(SlimCopies.of(view), each)));
+    return result.withFirstPlanned(
+        Stream.concat(result.partitions().stream(), ofComparison).toList());
   }
 
   /** The result of a report that was changed, for example by redaction. */
   public static Result<StartReport> resultOf(StartReport report) {
-    return Results.of(report, partitionsOf(report));
-  }
-
-  private static List<PartitionResult> partitionsOf(StartReport report) {
-    return report.partitions().stream().map(Planner::resultOf).toList();
+    return Results.of(report, report.partitions().stream().map(Planner::resultOf).toList());
   }
 
   /** Shows how far the simulation of the loading has come. */
@@ -106,7 +105,7 @@ public final class Starts {
     return this;
   }
 
-  /** Only replays the starts: no records are read, and the findings get no remedies. */
+  /** Only replays the starts: no records are read, and nothing is planned. */
   public StartReport replay() {
     return replay(Optional.empty(), 1);
   }
@@ -155,8 +154,8 @@ public final class Starts {
         areReplicasCompared =
             comparison.partitions().stream()
                 .anyMatch(each -> !each.topic().equals(PartitionStart.METADATA_TOPIC));
-        compared =
-            new ComparedReplicas(comparison.partitions(), cluster.metadata(), request.config());
+        comparedPartitions = comparison.partitions();
+        compared = new ComparedReplicas(comparedPartitions, cluster.metadata(), request.config());
         tellHarm(starts, compared, reading.get().listener());
       }
       if (reading.isPresent()) {
@@ -172,7 +171,7 @@ public final class Starts {
                 .flatMap(each -> each.nodeId().stream())
                 .toList());
       }
-      facts =
+      StartFacts facts =
           new StartFacts(
               view,
               compared,
@@ -181,7 +180,7 @@ public final class Starts {
                   .map(each -> new Broker(each.name(), each.nodeId().orElse(null)))
                   .toList());
       for (BrokerStart start : starts) {
-        Map<Path, Examination.CheckedLog> checked =
+        Map<Path, CheckedLog> checked =
             reading
                 .map(
                     each ->

@@ -22,6 +22,8 @@ import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 
@@ -417,6 +419,11 @@ public final class Assessment {
   /** Those that are reported. */
   public List<Finding> findings() {
     return facts.findings();
+  }
+
+  /** Whether a reported finding is an error, or leaves the verdict open. */
+  public boolean needsAttention() {
+    return VerdictRule.of(findings(), List.of()) != Verdict.CONSISTENT;
   }
 
   public List<Finding> findings(FindingKind kind) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -42,7 +43,7 @@ public final class ListedFindings {
 
   record Entry(int group, Finding example, String fingerprint, FurtherKeys.Stored stored) {
     Finding finding() {
-      return stored.finding().get().withRemedy(example.remedy());
+      return stored.finding().get();
     }
   }
 
@@ -73,7 +74,7 @@ public final class ListedFindings {
     entries.sort(ORDER);
   }
 
-  /** The partition's report in its released form. */
+  /** The partition's report with its findings listed one by one. */
   public static PartitionReport in(PartitionReport report, int mostKeys) {
     PartitionBackground background = report.background();
     long count = FurtherKeys.count(report.findings());
@@ -120,7 +121,6 @@ public final class ListedFindings {
         risk.keptNotListed(),
         risk.held(),
         allOf(risk.findings()),
-        risk.remedy(),
         risk.errorsElsewhere(),
         risk.notExamined(),
         allOf(risk.errors()),
@@ -132,9 +132,14 @@ public final class ListedFindings {
 
   /** Each stored finding, in the given order if there are no further ones. */
   public static List<Finding> allOf(List<Finding> findings) {
+    return allOf(findings, (listed, example) -> listed);
+  }
+
+  /** Maps each stored finding together with its example, as {@link #map} does. */
+  public static <T> List<T> allOf(List<Finding> findings, BiFunction<Finding, Finding, T> mapper) {
     return FurtherKeys.count(findings) == findings.size()
-        ? findings
-        : new ListedFindings(findings, Integer.MAX_VALUE).findings();
+        ? LazyList.map(findings, each -> mapper.apply(each, each))
+        : new ListedFindings(findings, Integer.MAX_VALUE).map(mapper);
   }
 
   public static DifferingKeys first(DifferingKeys keys, int mostKeys) {
@@ -225,6 +230,11 @@ public final class ListedFindings {
 
   public List<Finding> findings() {
     return LazyList.map(entries, Entry::finding);
+  }
+
+  /** Maps each listed finding together with its example, which stands for it in the plan. */
+  public <T> List<T> map(BiFunction<Finding, Finding, T> mapper) {
+    return LazyList.map(entries, each -> mapper.apply(each.finding(), each.example));
   }
 
   public long notListed() {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckRequest;
-import org.logdiff.analysis.diagnosis.check.start.Examination;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.invariant.MisplacedGroups;
 import org.logdiff.analysis.diagnosis.invariant.StoppedBrokers;
 import org.logdiff.analysis.diagnosis.transaction.survey.CompletedTransactions;
@@ -146,7 +146,7 @@ public final class BrokersTogether {
             .map(ReplicaJob::source)
             .filter(source -> CompletedTransactions.appliesTo(source, metadata))
             .toList();
-    Map<Path, Examination.CheckedLog> checked =
+    Map<Path, CheckedLog> checked =
         RecordsToServe.check(
             view, logDirs(), open, metadata, request.config(), names, Progress.NONE);
     return open.stream()

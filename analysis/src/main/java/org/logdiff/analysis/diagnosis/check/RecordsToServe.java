@@ -11,7 +11,7 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.diagnosis.assess.Placement;
-import org.logdiff.analysis.diagnosis.check.start.Examination;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
@@ -28,7 +28,7 @@ import org.logdiff.format.privacy.Shown;
 public final class RecordsToServe {
   private RecordsToServe() {}
 
-  public static Map<Path, Examination.CheckedLog> check(
+  public static Map<Path, CheckedLog> check(
       EvidenceView view,
       List<Path> logDirs,
       List<ReplicaSource> logs,
@@ -49,11 +49,11 @@ public final class RecordsToServe {
             .toList();
     progress.planned(ReplicaJob.STEP, () -> logs.stream().mapToLong(RecordsToServe::bytes).sum());
     WorkThreads.workOff(jobs, request.threads(), ReplicaJob::run);
-    Map<Path, Examination.CheckedLog> checked = new HashMap<>();
+    Map<Path, CheckedLog> checked = new HashMap<>();
     for (ReplicaJob job : jobs) {
       checked.put(
           job.source().directory(),
-          new Examination.CheckedLog(
+          new CheckedLog(
               job.checked().map(CheckedPartition::findings).orElse(List.of()),
               job.checked()
                   .filter(log -> log.replica() != null)

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.check.core.ComparedIndexCheck;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Diagnosis;
@@ -43,7 +44,6 @@ import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
-import org.logdiff.analysis.report.Trust;
 
 /** Compares the replicas of one partition: scan, evidence, diagnosis, findings. */
 public final class PartitionComparison implements AutoCloseable {
@@ -151,7 +151,7 @@ public final class PartitionComparison implements AutoCloseable {
             && !isAnyHeldBack();
     return !isHealthy
         && !(request.listing().options().isFirstRead()
-            && draft.findings().stream().anyMatch(Trust::isShakenBy));
+            && draft.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect));
   }
 
   /** Whether a replica has a lower last stable offset than another that ends no later. */
@@ -186,7 +186,7 @@ public final class PartitionComparison implements AutoCloseable {
   }
 
   private PartitionDraft judge(PartitionDraft unaided, List<String> refutation) throws IOException {
-    if (unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
+    if (unaided.findings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)) {
       return with(unaided, new Premises(List.of(), refutation, question(unaided)));
     }
     StatementCheck check = new StatementCheck(evidence, unaided);

@@ -113,7 +113,6 @@ public enum Misdiagnosis {
         right.reasoning(),
         right.assumptions(),
         right.effects(),
-        right.remedy(),
         right.exhibits(),
         right.readings().stream().map(each -> exchanged(each, right.replica(), replica)).toList(),
         right.picture(),

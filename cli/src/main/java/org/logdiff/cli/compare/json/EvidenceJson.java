@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -64,6 +65,7 @@ record EvidenceJson(
     Runnable partitions = progress.counter(WRITING, report.partitions().size(), "partitions");
     boolean hasLosses = findings > report.partitions().size();
     Runnable ofFinding = hasLosses ? progress.counter(WRITING, findings, "findings") : () -> {};
+    Remedies remedies = new Remedies(result);
     return new EvidenceJson(
         SCHEMA,
         tool,
@@ -87,7 +89,7 @@ record EvidenceJson(
                 partitions.run();
               }
               return PartitionJson.of(
-                  p, result.partition(p.partition()), keys, inputs, mostKeys, ofFinding);
+                  p, result.partition(p.partition()), remedies, keys, inputs, mostKeys, ofFinding);
             }),
         PlanJson.of(result.plan(), keys, inputs),
         report.failures(),

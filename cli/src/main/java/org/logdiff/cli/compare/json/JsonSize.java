@@ -6,6 +6,8 @@ import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
@@ -30,9 +32,9 @@ public final class JsonSize {
 
   /** What to tell the user; empty unless the file will be very large. */
   public static Optional<String> warning(
-      ComparisonReport report, int mostKeys, KeyDisclosure keys) {
-    long findings = listedFindings(report, mostKeys);
-    long bytes = findings < FEWEST_FINDINGS ? 0 : bytes(report, mostKeys, keys);
+      Result<ComparisonReport> result, int mostKeys, KeyDisclosure keys) {
+    long findings = listedFindings(result.report(), mostKeys);
+    long bytes = findings < FEWEST_FINDINGS ? 0 : bytes(result, mostKeys, keys);
     return bytes < VERY_LARGE_BYTES
         ? Optional.empty()
         : Optional.of(
@@ -41,22 +43,24 @@ public final class JsonSize {
   }
 
   /** Of the findings, which are nearly all of a large file. */
-  static long bytes(ComparisonReport report, int mostKeys, KeyDisclosure keys) {
+  static long bytes(Result<ComparisonReport> result, int mostKeys, KeyDisclosure keys) {
+    Remedies remedies = new Remedies(result);
     long bytes = 0;
-    for (PartitionReport partition : report.partitions()) {
+    for (PartitionReport partition : result.report().partitions()) {
       Optional<Finding> usual =
           partition.findings().stream().max(Comparator.comparingInt(FurtherKeys::count));
       if (usual.isPresent()) {
-        bytes += listedFindings(partition, mostKeys) * bytes(usual.get(), keys);
+        FindingJson example = FindingJson.of(usual.get(), remedies.of(usual.get()), keys);
+        bytes += listedFindings(partition, mostKeys) * bytes(example);
       }
     }
     return bytes;
   }
 
-  private static long bytes(Finding finding, KeyDisclosure keys) {
+  private static long bytes(FindingJson finding) {
     StringWriter text = new StringWriter();
     try {
-      JsonDocument.write(FindingJson.of(finding, keys), BrokerNames.STORED, text);
+      JsonDocument.write(finding, BrokerNames.STORED, text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

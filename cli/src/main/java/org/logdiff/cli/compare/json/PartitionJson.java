@@ -4,12 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.PartitionResult;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.bulk.LazyList;
-import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
@@ -20,6 +19,7 @@ import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.RemedyJson;
 import org.logdiff.cli.output.json.ReplicaJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.start.StartJson;
@@ -38,7 +38,7 @@ record PartitionJson(
     long findingsNotListed,
     int findingsKnown,
     List<ReaderJson> readers,
-    OverallRemedyJson remedy,
+    RemedyJson remedy,
     PremisesJson premises,
     List<NotExaminedJson> notExamined,
     String clusterId,
@@ -97,13 +97,14 @@ record PartitionJson(
   static PartitionJson of(
       PartitionReport report,
       PartitionResult result,
+      Remedies remedies,
       KeyDisclosure keys,
       GivenInputs inputs,
       int mostKeys,
       Runnable counter) {
     ListedFindings listed = new ListedFindings(report.findings(), mostKeys);
-    Optional<Brief> brief = ReleasedRecords.brief(result);
-    Optional<TimelineEntry> since = brief.map(Brief::since);
+    boolean needsAttention = result.assessment().needsAttention();
+    Optional<TimelineEntry> since = needsAttention ? result.assessment().since() : Optional.empty();
     return new PartitionJson(
         report.partition(),
         report.topicId(),
@@ -115,18 +116,17 @@ record PartitionJson(
             .toList(),
         report.transactions().listed().stream().map(TouchedTransactionJson::of).toList(),
         report.transactions().notListed(),
-        LazyList.map(
-            listed.findings(),
-            f -> {
+        listed.map(
+            (each, example) -> {
               counter.run();
-              return FindingJson.of(f, keys);
+              return FindingJson.of(each, remedies.of(example), keys);
             }),
         report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
         report.background().readers() == null
             ? null
             : report.background().readers().stream().map(ReaderJson::of).toList(),
-        OverallRemedyJson.of(ReleasedRecords.overallRemedy(result, inputs::stating)),
+        RemedyJson.of(result, inputs::stating),
         PremisesJson.of(report.background().premises()),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.background().clusterId(),
@@ -137,7 +137,7 @@ record PartitionJson(
         result.assessment().correctNames(),
         since.map(TimelineEntry::fromMs).orElse(null),
         since.map(TimelineEntry::statement).orElse(null),
-        brief.map(Brief::now).orElse(null),
+        needsAttention ? Remedies.urgent(result.plan()) : null,
         listed.groups().stream().map(GroupJson::of).toList(),
         LazyList.map(report.background().impacts(), impact -> ImpactJson.of(impact, keys)),
         DifferingKeysJson.of(

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
-import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
@@ -41,11 +41,12 @@ public record FindingJson(
     PictureJson picture,
     FaultJson fault) {
   /** Of some findings, and of the stored ones that they stand for. */
-  public static List<FindingJson> ofAll(List<Finding> findings, KeyDisclosure keys) {
-    return LazyList.map(ListedFindings.allOf(findings), each -> of(each, keys));
+  public static List<FindingJson> ofAll(
+      List<Finding> findings, Remedies remedies, KeyDisclosure keys) {
+    return ListedFindings.allOf(findings, (each, example) -> of(each, remedies.of(example), keys));
   }
 
-  public static FindingJson of(Finding finding, KeyDisclosure keys) {
+  public static FindingJson of(Finding finding, List<String> remedy, KeyDisclosure keys) {
     return new FindingJson(
         finding.kind().id(),
         finding.fingerprint(),
@@ -63,7 +64,7 @@ public record FindingJson(
         finding.assumptions(),
         finding.readings().stream().map(ReadingJson::of).toList(),
         finding.effects().stream().map(EffectJson::of).toList(),
-        finding.remedy(),
+        remedy,
         finding.exhibits().stream().map(ExhibitJson::of).toList(),
         finding.detail().citations().stream()
             .map(each -> new LogLineJson(each.file(), each.line(), each.shows()))

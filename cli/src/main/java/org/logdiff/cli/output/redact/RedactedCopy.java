@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords.Remedies;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
@@ -33,7 +32,6 @@ import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
-import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.privacy.Shown;
@@ -52,13 +50,11 @@ final class RedactedCopy {
   private final Salt salt;
   private final Pseudonyms names;
   private final BrokerNames brokers;
-  private final Remedies remedies;
 
-  RedactedCopy(Salt salt, Pseudonyms names, BrokerNames brokers, Remedies remedies) {
+  RedactedCopy(Salt salt, Pseudonyms names, BrokerNames brokers) {
     this.salt = salt;
     this.names = names;
     this.brokers = brokers;
-    this.remedies = remedies;
   }
 
   Object of(Object value) {
@@ -173,10 +169,6 @@ final class RedactedCopy {
       case "logFolders", "unknownTaggedFields" -> List.of();
       // These may be in scratch space, and the renderers hash keys.
       case "differingKeys", "writtenKeys" -> value;
-      case "remedy" ->
-          owner instanceof PartitionRisk risk
-              ? remedies.ofRisks().apply(Shown.partition(risk.partition()))
-              : remedyOf((Finding) owner);
       default -> of(value);
     };
   }
@@ -191,12 +183,6 @@ final class RedactedCopy {
         plain.offset(),
         plain.shows(),
         null);
-  }
-
-  private List<String> remedyOf(Finding finding) {
-    return finding.remedy().isEmpty()
-        ? List.of()
-        : remedies.ofFindings().getOrDefault(fingerprint(finding.fingerprint()), List.of());
   }
 
   private Object path(Record owner, Path path) {

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords;
-import org.logdiff.analysis.advice.plan.words.ReleasedRecords.Remedies;
+import org.logdiff.analysis.advice.plan.Results;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.cli.output.json.RunJson;
@@ -61,33 +60,25 @@ public final class Redaction {
     return this;
   }
 
-  /** The findings of the starts that a plan has. */
-  public List<PartitionFacts> ofStarts(Result<?> result) {
-    return result.ofStarts().stream().map(facts -> of(facts, PartitionFacts.class)).toList();
-  }
-
-  /** A report whose findings need no remedies. */
-  public <R extends Record> R of(R report, Class<R> type) {
-    return salt == null
-        ? report
-        : type.cast(new RedactedCopy(salt, names, brokers, Remedies.NONE).of(report));
-  }
-
   /**
-   * A report with remedies. Those have the names of their plan, and so are made again.
+   * The result of the redacted report. Its plan is made again, so that no step has a hidden name.
    *
    * @param resultOf the command's way from a report to its result
    */
-  public <R extends Record> R of(R report, Class<R> type, Function<R, Result<R>> resultOf) {
+  public <R extends Record> Result<R> of(
+      Result<R> plain, Class<R> type, Function<R, Result<R>> resultOf) {
     return salt == null
-        ? report
-        : type.cast(
-            new RedactedCopy(
-                    salt,
-                    names,
-                    brokers,
-                    ReleasedRecords.remedies(resultOf.apply(of(report, type)).partitions()))
-                .of(report));
+        ? plain
+        : Results.redacted(
+            plain,
+            of(plain.report(), type),
+            plain.ofStarts().stream().map(facts -> of(facts, PartitionFacts.class)).toList(),
+            resultOf);
+  }
+
+  /** A copy of a report without the hidden names. */
+  public <R extends Record> R of(R report, Class<R> type) {
+    return salt == null ? report : type.cast(new RedactedCopy(salt, names, brokers).of(report));
   }
 
   /** The options alone, without what they were given. */

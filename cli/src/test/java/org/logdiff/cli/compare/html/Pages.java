@@ -98,7 +98,6 @@ final class Pages {
             .reasoning(List.of(new Step(Confidence.OBSERVED, HOSTILE, HOSTILE)))
             .assumptions(List.of(HOSTILE))
             .effects(List.of(new Effect(HOSTILE, HOSTILE, HOSTILE, List.of(HOSTILE), null)))
-            .remedy(List.of(HOSTILE))
             .exhibits(
                 List.of(
                     new Exhibit(HOSTILE, Path.of("/mnt/" + "<b>'\"&\u202e"), 0, 1, 1L, HOSTILE)))
@@ -141,7 +140,6 @@ final class Pages {
               .reasoning(like.reasoning())
               .assumptions(like.assumptions())
               .effects(like.effects())
-              .remedy(like.remedy())
               .exhibits(like.exhibits())
               .readings(like.readings())
               .picture(like.picture())

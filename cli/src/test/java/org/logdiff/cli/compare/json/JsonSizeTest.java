@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
@@ -26,7 +27,7 @@ class JsonSizeTest {
 
   @Test
   void theEstimateIsNearTheSizeOfTheFile() throws IOException {
-    ComparisonReport report = afterOutage(20_000);
+    Result<ComparisonReport> report = afterOutage(20_000);
     Path json = results.resolve("all.json");
     Program.run(
         new TestConsole().console,
@@ -49,7 +50,7 @@ class JsonSizeTest {
         warning);
   }
 
-  private ComparisonReport afterOutage(int records) throws IOException {
+  private Result<ComparisonReport> afterOutage(int records) throws IOException {
     GenerateReplicas.generate(
         GenerateReplicas.options(
             cluster.toString(),
@@ -61,6 +62,6 @@ class JsonSizeTest {
             "8"));
     ComparisonRequest request =
         new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1);
-    return Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE).report();
+    return Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE);
   }
 }

@@ -294,7 +294,6 @@ class TextRendererTest {
             .reasoning(List.of(new Step(Confidence.OBSERVED, evil, evil)))
             .assumptions(List.of(evil))
             .effects(List.of(new Effect(evil, evil, evil, List.of(evil), null)))
-            .remedy(List.of(evil))
             .exhibits(List.of(exhibit))
             .readings(List.of(new Reading(FindingKind.LOST_TOMBSTONE, List.of(evil))))
             .picture(

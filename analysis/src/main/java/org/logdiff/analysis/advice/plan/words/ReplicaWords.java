@@ -9,36 +9,9 @@ import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.report.Words;
 
 /** Says which replicas of a partition are wrong and which are correct. */
-record ReplicaWords(Assessment assessment) {
-  /** Which replica is wrong, in a few words. */
-  String who() {
-    if (lacking().isEmpty()
-        && assessment.names(ReplicaState.COPY_INCOMPLETE).isEmpty()
-        && !assessment.correctNames().isEmpty()) {
-      return "none yet. The next start of "
-          + Words.and(assessment.names(ReplicaState.UNSAFE_TO_START))
-          + " goes wrong.";
-    }
-    if (lacking().isEmpty()) {
-      return !assessment.names(ReplicaState.ONLY_COPY).isEmpty()
-          ? "none by itself. " + inWords()
-          : assessment.names(ReplicaState.COPY_INCOMPLETE).isEmpty()
-              ? "cannot be told. The replicas differ, and either side may be at fault."
-              : "cannot be told. The files of "
-                  + Words.and(assessment.names(ReplicaState.COPY_INCOMPLETE))
-                  + " may not have been copied whole.";
-    }
-    return (assessment.names(ReplicaState.WRONG).isEmpty()
-            ? "probably " + Words.and(lacking())
-            : Words.and(assessment.names(ReplicaState.WRONG)))
-        + ". "
-        + (assessment.correctNames().isEmpty()
-            ? inWords()
-            : "Right: " + Words.and(assessment.correctNames()));
-  }
-
+public record ReplicaWords(Assessment assessment) {
   /** Which replicas are correct, and why. */
-  String inWords() {
+  public String inWords() {
     if (!assessment.names(ReplicaState.ONLY_COPY).isEmpty()) {
       return "Some records are only on "
           + Words.and(assessment.names(ReplicaState.ONLY_COPY))

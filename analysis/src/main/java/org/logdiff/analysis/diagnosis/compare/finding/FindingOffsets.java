@@ -3,10 +3,10 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Trust;
 
 /** Where the records lie that findings are about. Outages and elections matter from there on. */
 final class FindingOffsets {
@@ -28,7 +28,7 @@ final class FindingOffsets {
    */
   static long lowest(PartitionDraft draft) {
     return draft.findings().stream()
-        .filter(Trust::isShakenBy)
+        .filter(KindMeaning::asksWhoIsCorrect)
         .flatMapToLong(each -> LongStream.concat(LongStream.of(of(each)), servedValues(each)))
         .min()
         .orElse(0);

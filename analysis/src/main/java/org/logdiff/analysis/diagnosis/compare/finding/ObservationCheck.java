@@ -5,13 +5,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Trust;
 
 /**
  * Observations may choose among the causes that the logs allow. If they leave none, something has
@@ -59,7 +59,7 @@ public final class ObservationCheck {
   public static boolean fit(
       List<Finding> unaided, List<Finding> aided, PartitionEvidence evidence) {
     Set<String> before = FurtherKeys.alsoIn(aided, unaided);
-    return aided.stream().anyMatch(Trust::isShakenBy)
+    return aided.stream().anyMatch(KindMeaning::asksWhoIsCorrect)
         && aided.stream()
             .noneMatch(
                 finding ->
@@ -71,14 +71,14 @@ public final class ObservationCheck {
   /** Whether the logs show the offset of a missed record that is older than the observations. */
   private static boolean isOlder(Finding finding, PartitionContext context) {
     List<OffsetRange> places = finding.candidateOffsets();
-    return Trust.needsHealing(finding)
+    return KindMeaning.of(finding).isLack()
         && !places.isEmpty()
         && context.observations().beginAfter(places.get(places.size() - 1).last());
   }
 
   private static boolean blamesOneInSync(Finding finding, PartitionEvidence evidence) {
     PartitionContext context = evidence.context();
-    return Trust.needsHealing(finding)
+    return KindMeaning.of(finding).isLack()
         && StatementCheck.isOfOutage(finding)
         && evidence.details().stream()
             .map(details -> details.outages().above(FindingOffsets.of(finding)))

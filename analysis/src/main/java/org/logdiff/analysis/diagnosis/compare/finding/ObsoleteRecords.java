@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -16,7 +17,6 @@ import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Trust;
 
 /**
  * Recognises a lost COMMIT that changes nothing for consumers. Its replica hides records that a
@@ -46,7 +46,7 @@ final class ObsoleteRecords {
     this.differing = differing;
     this.written = written;
     for (Finding finding : findings) {
-      if (Trust.isShakenBy(finding)) {
+      if (KindMeaning.asksWhoIsCorrect(finding)) {
         suspects.add(finding.replica());
         finding.readings().forEach(cause -> suspects.add(cause.replica()));
       }

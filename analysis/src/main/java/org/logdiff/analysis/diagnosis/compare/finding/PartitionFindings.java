@@ -42,7 +42,6 @@ import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.Trust;
 
 /** Makes the findings of a partition from its evidence and its diagnosis. */
 public final class PartitionFindings {
@@ -113,7 +112,7 @@ public final class PartitionFindings {
         new MarkerLosses(context, request, settled(LazyList.concat(all), notes))
             .examples(List.of());
     new InheritedOpenFindings(evidence, notes)
-        .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
+        .noteUnexplained(open, findings.stream().anyMatch(each -> KindMeaning.of(each).isLack()));
 
     noteLostWitnesses(findings);
     noteKeptData();

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
@@ -20,7 +21,6 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Words;
 
 /**
@@ -80,7 +80,7 @@ public final class StatementCheck {
         if (name.equals(finding.replica())
             && wrong.contains(name)
             && isOfOutage(finding)
-            && Trust.needsHealing(finding)) {
+            && KindMeaning.of(finding).isLack()) {
           provenOutages.add(
               new ProvenOutage(
                   r,
@@ -169,7 +169,7 @@ public final class StatementCheck {
       boolean isNew = !known.contains(finding.fingerprint());
       boolean needsDeniedOutage =
           (isNew || isOfOutage(finding))
-              && Trust.needsHealing(finding)
+              && KindMeaning.of(finding).isLack()
               && finding.replica() != null
               && isStatedInSync(
                   stated, names.indexOf(finding.replica()), FindingOffsets.of(finding));

@@ -10,6 +10,7 @@ import org.logdiff.analysis.diagnosis.assess.Application;
 import org.logdiff.analysis.diagnosis.assess.Disputes;
 import org.logdiff.analysis.diagnosis.assess.Downstream;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
@@ -24,7 +25,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.message.InternalTopic;
 
 /** Adds to a partition's draft what its losses mean (docs/reference/internal-topics.md). */
@@ -127,7 +127,8 @@ public final class Impacts {
       List<Finding> findings =
           draft.findings().stream()
               .filter(finding -> replica.name().equals(finding.replica()))
-              .filter(finding -> Trust.needsHealing(finding) && !finding.mayBeOfIncompleteCopy())
+              .filter(
+                  finding -> KindMeaning.of(finding).isLack() && !finding.mayBeOfIncompleteCopy())
               .filter(finding -> KindTable.of(finding).event() != LifeEvent.DAMAGE)
               .toList();
       if (!findings.isEmpty()) {

@@ -264,7 +264,6 @@ public final class PartitionRiskAssessment {
         needed.kept().notKept(),
         held,
         findings,
-        List.of(),
         Math.toIntExact(FurtherKeys.count(errors)),
         notes,
         errors,

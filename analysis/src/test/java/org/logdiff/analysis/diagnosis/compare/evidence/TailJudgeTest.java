@@ -23,14 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Planned;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.ReplicaWriter;
-import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
@@ -149,13 +150,11 @@ class TailJudgeTest {
     assertEquals(verdict, report.verdict());
     assertEquals(
         verdict != Verdict.CONSISTENT,
-        Brief.of(report)
-            .filter(brief -> brief.now().startsWith("do not start kafka1"))
-            .isPresent());
+        Remedies.urgent(Planned.of(report).result().plan()).startsWith("do not start kafka1"));
     Finding finding = report.findings().get(0);
     assertEquals(
         verdict == Verdict.UNDETERMINED,
-        String.join(" ", finding.remedy()).contains("--no-unclean-election"));
+        String.join(" ", Planned.of(report).remedyOf(finding)).contains("--no-unclean-election"));
     assertEquals(
         isStated && verdict == Verdict.CONSISTENT,
         ComparedHistory.words(finding).contains("--no-unclean-election"));

@@ -7,9 +7,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.NotedHistory;
+import org.logdiff.analysis.Planned;
 import org.logdiff.analysis.model.ControllerNote.PartitionState;
 import org.logdiff.analysis.model.History;
-import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.PartitionReport;
 
 /** Broker 2 is away twice: first for a day and without harm, then while k is deleted. */
@@ -40,6 +40,6 @@ class AbsencesOfLossTest {
       }
     }
     PartitionReport report = ComparedHistory.report(history.replay(), NotedHistory.noted(history));
-    assertEquals(leftLastMs, Brief.of(report).orElseThrow().since().fromMs());
+    assertEquals(leftLastMs, Planned.assessmentOf(report).since().orElseThrow().fromMs());
   }
 }
