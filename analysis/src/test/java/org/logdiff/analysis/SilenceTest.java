@@ -12,7 +12,9 @@ import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.ActionType;
 import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.advice.plan.Planner;
+import org.logdiff.analysis.advice.plan.RepairLeaders;
 import org.logdiff.analysis.advice.repair.RepairScope;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 
@@ -73,6 +75,19 @@ class SilenceTest {
             .toList());
     // The answer can clear the blamed replica, and the others are then rebuilt from it.
     assertEquals(partition.replicas(), partition.keyRepair().orElseThrow().eligible());
+  }
+
+  @Test
+  void theLeadershipDoesNotGoToTheOnlyReplicaThatLacksValues() {
+    Assessment partition =
+        assess(
+            "brokers 4 | a=1 | roll | i=1 h=1 | roll | f=1 f=2 | roll | loses 1 1 | f=3 | clean | "
+                + MISSED
+                + " | leader 2");
+
+    assertEquals(
+        List.of("kafka3"),
+        new RepairLeaders(partition).candidates().stream().map(AssessedReplica::name).toList());
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
@@ -114,7 +115,7 @@ public record KeyRepair(
     boolean mayWrite = partition.application().isEmpty();
     boolean isFavoured = !partition.lacking().isEmpty() || 2 * likely.size() > sources.size();
     if (mayWrite && (likely.isEmpty() || !isFavoured)) {
-      return new KeyRepair(sources, faulty, faulty, eligible, false, true);
+      return new KeyRepair(nextLeaders(partition), faulty, faulty, eligible, false, true);
     }
     List<AssessedReplica> copied =
         agreement.majorityOf(
@@ -126,6 +127,29 @@ public record KeyRepair(
     boolean writes = mayWrite && !partition.allowsRebuild() && !differing.equals(faulty);
     return new KeyRepair(
         copied, writes ? faulty : differing, faulty, eligible, !likely.isEmpty(), writes);
+  }
+
+  /**
+   * If the leadership must leave a wrong replica, it does not go to a source that lacks a value
+   * which all other replicas have, because that source may have lost a segment.
+   */
+  private List<AssessedReplica> nextLeaders(Assessment partition) {
+    if (partition.lacking().stream()
+        .noneMatch(each -> partition.placement().isLeader(each.broker()))) {
+      return sources;
+    }
+    List<AssessedReplica> complete =
+        sources.stream().filter(each -> !lacksValueOfAllOthers(partition, each)).toList();
+    return complete.isEmpty() ? sources : complete;
+  }
+
+  private static boolean lacksValueOfAllOthers(Assessment partition, AssessedReplica replica) {
+    int number = partition.replicas().indexOf(replica);
+    return partition.disputes().keys().stream()
+        .anyMatch(
+            key ->
+                IntStream.range(0, partition.replicas().size())
+                    .allMatch(each -> key.hasValueOn(each) == (each != number)));
   }
 
   /** The sources that are not shown to lack live keys; all sources if each of them does. */
