@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -173,7 +174,7 @@ public final class PlanScript {
             .filter(steps.partitions::contains)
             .map(PlanScript::partition)
             .toList());
-    script.table("compared_partitions", comparedInResumedTopics(plan));
+    script.table("partitions_without_repair", withoutRepair(plan, steps.repaired));
     script.line("STARTED_BROKERS=" + list(postponable.startedBrokers()));
     script.line("BATCH_PARTITIONS=${BATCH_PARTITIONS:-" + RebuildBatches.PARTITIONS + "}");
     script.table("rights", steps.rights.rows());
@@ -187,16 +188,23 @@ public final class PlanScript {
     return steps.keys;
   }
 
-  /** The script compares the other partitions of a topic before it resumes compaction. */
-  private static List<String> comparedInResumedTopics(Plan plan) {
+  /**
+   * The compared partitions of paused topics that the script leaves alone. The script compares all
+   * other partitions of those topics before it resumes compaction.
+   */
+  private static List<String> withoutRepair(Plan plan, Collection<Assessment> repaired) {
     Set<String> topics =
         plan.actions().stream()
-            .filter(action -> action.type() == ClusterAction.RESUME_COMPACTION)
+            .filter(
+                action ->
+                    action.type() == ClusterAction.PAUSE_COMPACTION
+                        || action.type() == ClusterAction.RESUME_COMPACTION)
             .flatMap(action -> action.assessments().stream())
             .map(Assessment::topic)
             .collect(Collectors.toSet());
     return plan.assessments().stream()
         .filter(each -> topics.contains(each.topic()) && ScriptText.isOfTopic(each))
+        .filter(each -> !repaired.contains(each))
         .map(PlanScript::partition)
         .toList();
   }

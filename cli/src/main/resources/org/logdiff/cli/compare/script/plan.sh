@@ -216,15 +216,13 @@ resume_compaction() {
   end_pause
 }
 
-# The pause protects the partitions that the plan has not compared, and any if no script has noted it.
+# A pause that no script has noted may protect any partition of its topic.
 check_other_partitions() {
   local topic
   while read -r topic _; do
     if is_paused "$topic" && ! grep -qxF "$topic" "$state/paused"; then say "$topic"; fi
   done <"$work/rows" >"$work/unexplained"
-  compared_partitions >"$work/seen"
-  { among "$work/unexplained" "$work/partitions" && among "$work/rows" "$work/partitions" | except "$work/seen" -; } |
-    sort -u | except "$work/repaired" - >"$work/uncompared"
+  among "$work/unexplained" "$work/partitions" | except "$work/repaired" - >"$work/uncompared"
   if [ ! -s "$work/uncompared" ]; then
     return
   elif ! "$acts"; then

@@ -56,6 +56,8 @@ pause_compaction() {
         say "  No script has noted that pause in $state. If an earlier round ran on another host, give a copy of its state directory as STATE_DIR, or the preferred leaders that it moved stay moved." | tee "$work/paused-elsewhere"
     elif "$acts"; then
       ! grep -qxF "$topic" "$state/paused" || say "  Something has lifted the pause of $topic. It is set again."
+      # The pause protects the partitions that the plan has not compared too, whichever script ends it.
+      among <(say "$topic") "$work/partitions" | except <(partitions_without_repair) - | cut -d ' ' -f 1,2 | remember repairing 2
       pause_topic "$topic"
     else
       say "  $topic: min.compaction.lag.ms and max.compaction.lag.ms of more than 3,000 years"

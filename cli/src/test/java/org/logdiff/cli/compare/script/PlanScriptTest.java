@@ -468,7 +468,12 @@ class PlanScriptTest {
   void thePauseStaysWhileAPartitionThatThePlanLeftOutHasAnError() throws Exception {
     cluster.edit("kafka-topics", "(.*Partition: )0(.*\n)", "$0$11$2");
     cluster.refusals.put("logdiff compare .*foo-1", Answer.failed("lost-tombstone"));
-    execute().ends(1, "lost-tombstone", "The pause may also protect foo-1");
+    execute().ends(1, "lost-tombstone");
+    assertTrue(foo.settings.containsKey(MIN_LAG));
+
+    // The script of any other plan ends by undoing what earlier scripts have left.
+    write("other", Plan.NONE);
+    tools.run("other", "", "--execute", SERVER).ends(1, "lost-tombstone");
     assertTrue(foo.settings.containsKey(MIN_LAG));
   }
 
