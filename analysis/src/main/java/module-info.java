@@ -14,15 +14,9 @@ module org.logdiff.analysis {
   exports org.logdiff.analysis.transaction.listing;
   exports org.logdiff.analysis.evidence.witness;
 
-  // The records in the manifests of fetched and of slim copies.
-  opens org.logdiff.analysis.diagnosis.assess to
-      com.fasterxml.jackson.databind;
+  // The stored records of fetched and of slim copies.
   opens org.logdiff.analysis.evidence.fetched to
       com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.evidence.replica.select to
-      com.fasterxml.jackson.databind;
   opens org.logdiff.analysis.evidence.replica.slim to
-      com.fasterxml.jackson.databind;
-  opens org.logdiff.analysis.diagnosis.check.start to
       com.fasterxml.jackson.databind;
 }

@@ -26,7 +26,6 @@ public record CheckedPartition(
     List<NotExamined> notExamined,
     Placement placement) {
   public CheckedPartition {
-    placement = placement == null ? Placement.UNKNOWN : placement; // null in older slim copies
     findings = List.copyOf(findings);
     notExamined = List.copyOf(notExamined);
   }

@@ -49,7 +49,6 @@ public record Finding(
     FindingDetail detail) {
 
   public Finding {
-    detail = detail == null ? FindingDetail.NONE : detail;
     candidateOffsets = LazyList.copyOf(candidateOffsets);
     reasoning = LazyList.copyOf(reasoning);
     assumptions = LazyList.copyOf(assumptions);

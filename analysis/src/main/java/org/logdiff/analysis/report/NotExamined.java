@@ -1,7 +1,5 @@
 package org.logdiff.analysis.report;
 
-import java.util.Objects;
-
 /**
  * Something that was not examined, or a question that stayed open.
  *
@@ -65,11 +63,6 @@ public record NotExamined(
     COPIED_LATER,
     /** The broker has missed records in an outage, and has partitions that were not compared. */
     REST_OF_BROKER
-  }
-
-  /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */
-  public NotExamined {
-    cause = Objects.requireNonNullElse(cause, Cause.OTHER);
   }
 
   /** A note whose cause makes no difference to a later decision. */

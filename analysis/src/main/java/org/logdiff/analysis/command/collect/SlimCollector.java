@@ -23,9 +23,11 @@ import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.check.CheckMapping;
 import org.logdiff.analysis.diagnosis.check.QuotedCheck;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.start.QuotedStart;
+import org.logdiff.analysis.diagnosis.check.start.StartMapping;
 import org.logdiff.analysis.diagnosis.transaction.sibling.Siblings;
 import org.logdiff.analysis.evidence.brokerlog.CollectedLines;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
@@ -473,11 +475,13 @@ public final class SlimCollector {
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);
-      store(copy, SlimCopy.CHECK, QuotedCheck.of(check));
+      store(copy, SlimCopy.CHECK, CheckMapping.stored(QuotedCheck.of(check)));
       store(
           copy,
           SlimCopy.START,
-          QuotedStart.of(source.listing, selection, account, metadata, request.config(), atMs));
+          StartMapping.stored(
+              QuotedStart.of(
+                  source.listing, selection, account, metadata, request.config(), atMs)));
     }
     return check;
   }
@@ -507,7 +511,7 @@ public final class SlimCollector {
               hashes.secretCheck(),
               source.listing.isInUse(atMs),
               wasRunning,
-              selection,
+              new SlimManifest.Selection(selection.partitions(), selection.topicGlobs()),
               source.notes.stream()
                   .map(
                       note ->

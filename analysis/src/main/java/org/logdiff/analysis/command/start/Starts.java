@@ -367,7 +367,7 @@ public final class Starts {
             .filter(
                 logDir ->
                     SlimCopies.of(view).holding(logDir).stream()
-                        .allMatch(copy -> copy.manifest().selection().takesAll()));
+                        .allMatch(copy -> !copy.isPartial()));
     if (deciding.isPresent() && all.size() > 1 && !metadata.isOnlyFrom(deciding.get())) {
       metadata = metadataOf(view, List.of(deciding.get()), isMigrating);
     }

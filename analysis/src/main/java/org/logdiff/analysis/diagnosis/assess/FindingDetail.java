@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.assess;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -8,15 +7,14 @@ import org.logdiff.format.TopicPartition;
 
 /**
  * What a finding knows beyond its kind and its place, as far as the plan or the summary depends on
- * it. Slim copies store it by these names.
+ * it.
  *
  * @param hazard what the same file does to a start; null for nothing
  * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
  *     Fingerprint.aliases}
  * @param commits the offsets that a group has lost
  * @param timeout null unless a timeout is known whose abort will discard open records
- * @param further the findings that this one is the example of. Only a comparison has any, so they
- *     are not stored
+ * @param further the findings that this one is the example of
  */
 public record FindingDetail(
     Hazard hazard,
@@ -27,9 +25,18 @@ public record FindingDetail(
     List<LostCommit> commits,
     List<ShortIsr> shortIsrs,
     Timeout timeout,
-    @JsonIgnore FurtherKeys further) {
+    FurtherKeys further) {
   public static final FindingDetail NONE =
-      new FindingDetail(null, Set.of(), List.of(), null, List.of(), null, null, null, null);
+      new FindingDetail(
+          null,
+          Set.of(),
+          List.of(),
+          LossDetail.NONE,
+          List.of(),
+          List.of(),
+          List.of(),
+          null,
+          FurtherKeys.NONE);
 
   /**
    * A line of a broker's text log.
@@ -50,12 +57,7 @@ public record FindingDetail(
   public record LostCommit(String group, TopicPartition partition, long offset) {}
 
   public FindingDetail {
-    commits = commits == null ? List.of() : commits;
-    shortIsrs = shortIsrs == null ? List.of() : shortIsrs;
-    further = further == null ? FurtherKeys.NONE : further;
-    facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
-    loss = loss == null ? LossDetail.NONE : loss;
-    aliases = aliases == null ? List.of() : aliases;
+    facts = facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
   }
 
   /** Something that is so. */
@@ -148,8 +150,6 @@ public record FindingDetail(
     PASSED_BY_CLEANER,
     /** Only the other replicas show whether the open transaction has a marker. */
     MARKER_MAY_BE_ELSEWHERE,
-    /** The open data was appended after its transaction's marker (KAFKA-12671). */
-    DATA_CAME_LATE,
     /** A transaction that has not ended, or not provably, has a later record of the key. */
     KEY_IN_UNDECIDED_TRANSACTION,
     /** The conflicting replica is a copy of another partition, so it is the wrong one. */
@@ -264,12 +264,15 @@ public record FindingDetail(
   }
 
   public static FindingDetail of(Fact... facts) {
-    return new FindingDetail(
-        null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null, null, null, null);
+    FindingDetail detail = NONE;
+    for (Fact fact : facts) {
+      detail = detail.with(fact, true);
+    }
+    return detail;
   }
 
   public static FindingDetail of(Hazard hazard) {
-    return new FindingDetail(hazard, Set.of(), List.of(), null, List.of(), null, null, null, null);
+    return NONE.with(hazard);
   }
 
   public static FindingDetail of(LossDetail loss) {
@@ -277,7 +280,16 @@ public record FindingDetail(
   }
 
   public static FindingDetail ofCommits(List<LostCommit> commits) {
-    return new FindingDetail(null, Set.of(), List.of(), null, List.of(), commits, null, null, null);
+    return new FindingDetail(
+        null,
+        Set.of(),
+        List.of(),
+        LossDetail.NONE,
+        List.of(),
+        commits,
+        List.of(),
+        null,
+        FurtherKeys.NONE);
   }
 
   /**

@@ -30,15 +30,8 @@ public record Hazard(
     String topicId,
     Invariant invariant) {
   public Hazard {
-    details = details == null ? List.of() : List.copyOf(details); // null in older slim copies
-    // Older slim copies have these names only at the beginning of the details.
-    directories =
-        directories != null
-            ? List.copyOf(directories)
-            : details.stream()
-                .filter(line -> line.contains(":"))
-                .map(line -> line.substring(0, line.indexOf(':')))
-                .toList();
+    details = List.copyOf(details);
+    directories = List.copyOf(directories);
   }
 
   public Hazard(

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.assess;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,20 +32,16 @@ import org.logdiff.format.Bytes;
 public record LossDetail(
     Offsets possible,
     Period written,
-    @JsonIgnore String transactionalId,
-    @JsonIgnore Keys keys,
-    @JsonIgnore Long decidedMs,
-    @JsonIgnore Long firstLedMs,
-    @JsonIgnore List<IndexEntry> indexEntries,
-    @JsonIgnore Long ledMs,
-    @JsonIgnore RemovedValues removedValues) {
+    String transactionalId,
+    Keys keys,
+    Long decidedMs,
+    Long firstLedMs,
+    List<IndexEntry> indexEntries,
+    Long ledMs,
+    RemovedValues removedValues) {
   public static final LossDetail NONE =
-      new LossDetail(null, null, null, null, null, null, null, null, null);
-
-  public LossDetail {
-    indexEntries = indexEntries == null ? List.of() : indexEntries;
-    removedValues = removedValues == null ? new RemovedValues(List.of(), true) : removedValues;
-  }
+      new LossDetail(
+          null, null, null, null, null, null, List.of(), null, new RemovedValues(List.of(), true));
 
   /**
    * The committed values that the replica's own cleaner has removed because it lacks the marker,
@@ -122,8 +117,8 @@ public record LossDetail(
       long count,
       boolean isCountExact,
       String digest,
-      @JsonIgnore SharedKeys shared,
-      @JsonIgnore List<KeyEvidence> writtenKeys) {
+      SharedKeys shared,
+      List<KeyEvidence> writtenKeys) {
     public static final int MOST_EXAMPLES = 3;
 
     public Keys(List<KeyEvidence> examples, long count, boolean isCountExact, String digest) {
@@ -163,7 +158,8 @@ public record LossDetail(
   }
 
   public static LossDetail among(CandidateOffsets possible) {
-    return new LossDetail(Offsets.of(possible), null, null, null, null, null, null, null, null);
+    return new LossDetail(
+        Offsets.of(possible), null, null, null, null, null, List.of(), null, NONE.removedValues);
   }
 
   public LossDetail writtenAt(TimelineEntry time) {

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.assess;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,21 +59,15 @@ public record Placement(
     boolean isUnderStrimzi,
     boolean areAllStopped,
     FollowerReads followerReads,
-    @JsonIgnore Optional<ElectionForecast> forecast,
-    @JsonIgnore Map<Integer, Presence> brokers,
-    @JsonIgnore List<ReplicaEvidence.Setting> compaction,
-    @JsonIgnore Set<Integer> copiedEarlier) {
+    Optional<ElectionForecast> forecast,
+    Map<Integer, Presence> brokers,
+    List<ReplicaEvidence.Setting> compaction,
+    Set<Integer> copiedEarlier) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
   public Placement {
-    // The slim copies of logdiff 0.5.0 and earlier lack this component.
-    followerReads = Objects.requireNonNullElse(followerReads, FollowerReads.UNKNOWN);
-    forecast =
-        Objects.requireNonNullElse(forecast, Optional.empty()); // slim copies do not store it
-    compaction = Objects.requireNonNullElse(compaction, List.of());
-    brokers = brokers == null ? Map.of() : Map.copyOf(brokers);
-    copiedEarlier = Objects.requireNonNullElse(copiedEarlier, Set.of());
+    brokers = Map.copyOf(brokers);
   }
 
   /** Without a sign of Strimzi, or that the brokers are stopped. */

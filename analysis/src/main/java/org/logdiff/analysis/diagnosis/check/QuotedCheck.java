@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.evidence.replica.ReplicaSummaries;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.replica.slim.Stored;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 
@@ -25,25 +24,6 @@ public record QuotedCheck(
     Map<String, List<Finding>> logDirs,
     Map<String, CheckedPartition> partitions,
     List<NotExamined> notes) {
-  /** It is read from JSON, in which anything may be missing. */
-  public QuotedCheck {
-    logDirs.values().forEach(findings -> requireWhole(findings, List.of()));
-    requireWhole(List.of(), notes);
-    for (CheckedPartition checked : partitions.values()) {
-      Stream.of(checked.partition(), checked.replica().directory())
-          .forEach(Objects::requireNonNull);
-      requireWhole(checked.findings(), checked.notExamined());
-    }
-  }
-
-  private static void requireWhole(List<Finding> findings, List<NotExamined> notes) {
-    Stream.<Object>concat(
-            findings.stream()
-                .flatMap(f -> Stream.of(f.kind(), f.fingerprint(), f.confidence(), f.summary())),
-            notes.stream().flatMap(note -> Stream.of(note.what(), note.why())))
-        .forEach(Objects::requireNonNull);
-  }
-
   public static QuotedCheck of(CheckReport report) {
     QuotedCheck quoted = new QuotedCheck(new TreeMap<>(), new TreeMap<>(), report.notExamined());
     report
@@ -58,7 +38,12 @@ public record QuotedCheck(
   }
 
   public static QuotedCheck in(SlimCopy copy) throws IOException {
-    return copy.quoted(SlimCopy.CHECK, QuotedCheck.class, Path.of(copy.manifest().logDir()));
+    return copy.quoted(
+        SlimCopy.CHECK,
+        Stored.Check.class,
+        CheckMapping::restored,
+        QuotedCheck.class,
+        Path.of(copy.manifest().logDir()));
   }
 
   public List<Finding> ofLogDir(SlimCopy copy, String name) {

@@ -132,9 +132,10 @@ public final class LogDirStart {
       LoadedLog log, BrokerAccount account, List<BrokerAccount> beside, long atMs)
       throws IOException {
     return quoted.isPresent()
-        ? Optional.ofNullable(quoted.get().accounts().get(log.directory().getFileName().toString()))
-            .map(stored -> stored.of(log))
-            .orElse(AccountedLog.NOTHING)
+        ? quoted
+            .get()
+            .accounts()
+            .getOrDefault(log.directory().getFileName().toString(), AccountedLog.NOTHING)
         : LogAccounting.of(listing.view(), account, beside, metadata, log, atMs);
   }
 

@@ -5,16 +5,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.replica.slim.Stored;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -29,24 +28,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * @param accounts likewise, of the directories from which records drop out
  */
 public record QuotedStart(
-    List<Hazard> hazards, Map<String, LoadedLog> logs, Map<String, QuotedAccount> accounts) {
-  /** It is read from JSON, in which anything may be missing. */
-  public QuotedStart {
-    accounts = accounts == null ? Map.of() : accounts; // null in older slim copies
-    accounts.values().forEach(account -> account.hazards().forEach(QuotedStart::requireWhole));
-    hazards.forEach(QuotedStart::requireWhole);
-    for (LoadedLog log : logs.values()) {
-      Stream.of(log.partition().topic(), log.directory(), log.use())
-          .forEach(Objects::requireNonNull);
-      log.segments().forEach(segment -> Objects.requireNonNull(segment.fate()));
-      log.hazards().forEach(QuotedStart::requireWhole);
-    }
-  }
-
-  private static void requireWhole(Hazard hazard) {
-    Stream.of(hazard.cause(), hazard.path(), hazard.seen()).forEach(Objects::requireNonNull);
-  }
-
+    List<Hazard> hazards, Map<String, LoadedLog> logs, Map<String, AccountedLog> accounts) {
   /** Replays it for some partitions and the metadata log. */
   public static QuotedStart of(
       LogDirectory listing,
@@ -68,11 +50,14 @@ public record QuotedStart(
             .ifPresent(log -> logs.put(name.name(), log));
       }
     }
-    Map<String, QuotedAccount> accounts = new TreeMap<>();
+    Map<String, AccountedLog> accounts = new TreeMap<>();
     for (Map.Entry<String, LoadedLog> log : logs.entrySet()) {
       try {
-        QuotedAccount.of(logDir.account(log.getValue(), account, List.of(), atMs))
-            .ifPresent(stored -> accounts.put(log.getKey(), stored));
+        AccountedLog accounted = logDir.account(log.getValue(), account, List.of(), atMs);
+        if (accounted.balance().isPresent()
+            && !(accounted.balance().get().absent().isEmpty() && accounted.hazards().isEmpty())) {
+          accounts.put(log.getKey(), accounted);
+        }
       } catch (NoSuchFileException e) {
         continue; // a running broker has just deleted it
       }
@@ -86,6 +71,13 @@ public record QuotedStart(
     Optional<SlimCopy> copy = SlimCopies.of(view).holding(logDir);
     return copy.isEmpty()
         ? Optional.empty()
-        : Optional.of(copy.get().quoted(SlimCopy.START, QuotedStart.class, logDir));
+        : Optional.of(
+            copy.get()
+                .quoted(
+                    SlimCopy.START,
+                    Stored.Start.class,
+                    StartMapping::restored,
+                    QuotedStart.class,
+                    logDir));
   }
 }

@@ -53,8 +53,8 @@ public record RaftLog(
   public RaftLog {
     epochStarts = new TreeMap<>(epochStarts);
     voters = new TreeMap<>(voters);
-    features = new TreeMap<>(features == null ? Map.of() : features); // null in older slim copies
-    registeredFeatures = new TreeMap<>(registeredFeatures == null ? Map.of() : registeredFeatures);
+    features = new TreeMap<>(features);
+    registeredFeatures = new TreeMap<>(registeredFeatures);
   }
 
   /** With the voters of {@code controller.quorum.voters}, unless its own files name some. */

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.transaction.health;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.report.Words;
@@ -46,7 +45,6 @@ public record MissingState(Why why, List<Integer> partitions) {
   }
 
   /** Whether their coordinators can write nothing. */
-  @JsonIgnore
   public boolean isBlocked() {
     return why == Why.OFFLINE || why == Why.HIGH_WATERMARK_STUCK;
   }

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.diagnosis.transaction.health;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public record OpenData(
     Marker markerBefore,
     Set<Sign> signs,
     List<PendingOffsets> pendingOffsets,
-    @JsonIgnore List<ProducerBatch> batches) {
+    List<ProducerBatch> batches) {
 
   /**
    * A COMMIT or an ABORT.

@@ -302,7 +302,6 @@ public record Outlook(
               .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null)
               .with(Fact.HAS_NO_COORDINATOR, reason == Reason.NO_COORDINATOR)
               .with(Fact.EPOCH_IS_EXHAUSTED, reason == Reason.EPOCH_EXHAUSTED)
-              .with(Fact.DATA_CAME_LATE, reason == Reason.LATE_DATA)
               .with(Fact.MAY_BE_COMMITTED, isForgottenOutcome())
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->

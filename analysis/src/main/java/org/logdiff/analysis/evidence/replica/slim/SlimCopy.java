@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
@@ -77,7 +79,10 @@ public final class SlimCopy {
     }
     SlimManifest manifest =
         SlimJson.read(
-            view.readAll(root.resolve(MANIFEST), LONGEST_FILE_BYTES), SlimManifest.class, null);
+            view.readAll(root.resolve(MANIFEST), LONGEST_FILE_BYTES),
+            SlimManifest.class,
+            Function.identity(),
+            null);
     if (manifest.version() != SlimManifest.VERSION) {
       throw new IOException(
           "this slim copy has version " + manifest.version() + "; read it with a later logdiff");
@@ -129,14 +134,19 @@ public final class SlimCopy {
     return manifest;
   }
 
+  private PartitionSelection selection() {
+    return new PartitionSelection(
+        manifest.selection().partitions(), manifest.selection().topicGlobs());
+  }
+
   /** Whether only some of the broker's partitions were collected. */
   public boolean isPartial() {
-    return !manifest.selection().takesAll();
+    return !selection().takesAll();
   }
 
   /** Whether a partition was not asked for, and may be cut down to what others need of it. */
   public boolean isOnlyWitness(TopicPartition partition) {
-    return !manifest.selection().takes(partition);
+    return !selection().takes(partition);
   }
 
   /** Whether the keys are hashed with a secret. */
@@ -165,7 +175,7 @@ public final class SlimCopy {
     return "a slim copy of "
         + Shown.path(manifest.logDir())
         + " ("
-        + manifest.selection().inWords()
+        + selection().inWords()
         + "), collected at "
         + Instant.ofEpochSecond(manifest.collectedAtMs() / 1000)
         + ": "
@@ -195,13 +205,16 @@ public final class SlimCopy {
    *
    * @param logDir under which the paths in it are to appear
    */
-  public <T> T quoted(String name, Class<T> type, Path logDir) throws IOException {
+  public <S, T> T quoted(
+      String name, Class<S> stored, Function<S, T> mapping, Class<T> type, Path logDir)
+      throws IOException {
     SlimJson.Move move = new SlimJson.Move(Path.of(manifest.logDir()), logDir);
     return load(
         List.of(name, logDir, Shown.naming()),
         name,
         type,
-        json -> SlimJson.read(Shown.isPlain() ? json : redacted(name, json), type, move));
+        json ->
+            SlimJson.read(Shown.isPlain() ? json : redacted(name, json), stored, mapping, move));
   }
 
   private byte[] redacted(String name, byte[] plain) throws IOException {

@@ -19,20 +19,19 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Records as JSON, component by component. People keep slim copies, so the components of what is
- * stored keep their names.
+ * Writes and reads the JSON of a slim copy: its {@link SlimManifest} and the {@link Stored}
+ * results.
  */
 public final class SlimJson {
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          // Methods such as isEmpty() are written too, and each JVM lists them in its own order.
-          .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-          .enable(MapperFeature.SORT_CREATOR_PROPERTIES_BY_DECLARATION_ORDER)
+          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
           .addModule(
               new SimpleModule()
                   .addSerializer(String.class, new TextWriter())
@@ -89,19 +88,25 @@ public final class SlimJson {
   }
 
   /**
+   * @param mapping throws an unchecked exception for a missing field or an unknown name
    * @param move null to leave paths as they are
    */
-  static <T> T read(byte[] json, Class<T> type, Move move) throws IOException {
+  static <S, T> T read(byte[] json, Class<S> type, Function<S, T> mapping, Move move)
+      throws IOException {
     String why = "null";
     try {
-      T read = MAPPER.readerFor(type).withAttribute(Move.class, move).readValue(json);
+      S read = MAPPER.readerFor(type).withAttribute(Move.class, move).readValue(json);
       if (read != null) {
-        return read;
+        return mapping.apply(read);
       }
     } catch (JsonProcessingException e) {
       why = Shown.foreign(e.getOriginalMessage());
+    } catch (NullPointerException e) {
+      why = "a field is missing";
+    } catch (IllegalArgumentException e) {
+      why = Shown.foreign(String.valueOf(e.getMessage()));
     }
-    // Its hash is right, so that it was written so.
+    // The file has the right hash, so it is not damaged. Another version of logdiff has written it.
     throw new IOException(
         "this slim copy holds JSON that cannot be read here ("
             + why

@@ -28,7 +28,7 @@ public record SlimManifest(
     String secretCheck,
     boolean wasInUse,
     Boolean wasRunning,
-    PartitionSelection selection,
+    Selection selection,
     List<Note> notes,
     Map<String, Entry> files) {
   public static final int VERSION = 1;
@@ -38,6 +38,14 @@ public record SlimManifest(
     Objects.requireNonNull(selection);
     notes = List.copyOf(notes);
     files = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(files)));
+  }
+
+  /** The stored form of a {@link PartitionSelection}. */
+  public record Selection(List<String> partitions, List<String> topicGlobs) {
+    public Selection {
+      partitions = List.copyOf(partitions);
+      topicGlobs = List.copyOf(topicGlobs);
+    }
   }
 
   /**
