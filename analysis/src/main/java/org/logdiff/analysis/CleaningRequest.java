@@ -33,19 +33,6 @@ public record CleaningRequest(
     directories = List.copyOf(directories);
   }
 
-  /** For the log as it is. */
-  public CleaningRequest(
-      List<Path> directories,
-      Optional<String> partition,
-      long atMs,
-      int passes,
-      Optional<CleanerProfile> profile,
-      GivenConfig config,
-      int listed,
-      OptionalLong explained) {
-    this(directories, partition, atMs, passes, profile, config, listed, explained, false);
-  }
-
   /** Begins a request; what is not said is as on the command line. */
   public static Builder builder() {
     return new Builder();

@@ -61,206 +61,14 @@ public record ComparisonRequest(
     excludedTopicGlobs = List.copyOf(excludedTopicGlobs);
   }
 
-  /** Without excluded topics. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings,
-      boolean exhibitBytes,
-      boolean manifest,
-      boolean outline,
-      boolean namesNodes,
-      GivenConfig config,
-      boolean ignoresIds,
-      OperatorStatement statement,
-      boolean itemized,
-      BrokerNames brokerNames,
-      LossOptions losses) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        itemized,
-        brokerNames,
-        losses,
-        List.of());
-  }
-
-  /** With the keys of large losses in direct memory. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings,
-      boolean exhibitBytes,
-      boolean manifest,
-      boolean outline,
-      boolean namesNodes,
-      GivenConfig config,
-      boolean ignoresIds,
-      OperatorStatement statement,
-      boolean itemized,
-      BrokerNames brokerNames) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        itemized,
-        brokerNames,
-        LossOptions.DEFAULT);
-  }
-
-  /** With brokers that have their stored names. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings,
-      boolean exhibitBytes,
-      boolean manifest,
-      boolean outline,
-      boolean namesNodes,
-      GivenConfig config,
-      boolean ignoresIds,
-      OperatorStatement statement,
-      boolean itemized) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        itemized,
-        BrokerNames.STORED);
-  }
-
-  /** With itemized reports. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings,
-      boolean exhibitBytes,
-      boolean manifest,
-      boolean outline,
-      boolean namesNodes,
-      GivenConfig config,
-      boolean ignoresIds,
-      OperatorStatement statement) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        true);
-  }
-
-  /** Without a statement of the operator. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings,
-      boolean exhibitBytes,
-      boolean manifest,
-      boolean outline,
-      boolean namesNodes,
-      GivenConfig config,
-      boolean ignoresIds) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        OperatorStatement.NONE);
-  }
-
-  /** Without configuration given by hand. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings,
-      boolean exhibitBytes,
-      boolean manifest,
-      boolean outline,
-      boolean namesNodes) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        GivenConfig.NONE,
-        false);
+  /** A builder that begins with all that this request says. */
+  public Builder toBuilder() {
+    return new Builder(this);
   }
 
   /** The same with configuration given by hand, and with ids ignored or not. */
   public ComparisonRequest with(GivenConfig given, boolean ignored) {
-    return new Builder(this).config(given).ignoresIds(ignored).build();
+    return toBuilder().config(given).ignoresIds(ignored).build();
   }
 
   /** The same with what the operator knows of the cluster's past. */
@@ -294,30 +102,9 @@ public record ComparisonRequest(
   }
 
   private ComparisonRequest changed(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = toBuilder();
     change.accept(copy);
     return copy.build();
-  }
-
-  /** Places of exhibits alone, without their bytes, without a manifest or an outline. */
-  public ComparisonRequest(
-      List<List<Path>> directories,
-      List<String> partitions,
-      List<String> topicGlobs,
-      int threads,
-      long memoryBytes,
-      int listedFindings) {
-    this(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        false,
-        false,
-        false,
-        false);
   }
 
   /** For so many keys of a partition findings are listed, unless more are asked for. */
@@ -379,15 +166,31 @@ public record ComparisonRequest(
       return this;
     }
 
+    /** Adds several brokers, each as {@link #broker} takes it. */
+    public Builder brokers(List<List<Path>> directories) {
+      brokers.addAll(directories);
+      return this;
+    }
+
     /** Adds a partition, as {@code foo-0}. Without this and {@link #topic}, all are taken. */
     public Builder partition(String name) {
       partitions.add(name);
       return this;
     }
 
+    public Builder partitions(List<String> names) {
+      partitions.addAll(names);
+      return this;
+    }
+
     /** Adds the topics that a pattern with {@code *} and {@code ?} matches. */
     public Builder topic(String glob) {
       topicGlobs.add(glob);
+      return this;
+    }
+
+    public Builder topics(List<String> globs) {
+      topicGlobs.addAll(globs);
       return this;
     }
 

@@ -102,7 +102,8 @@ public final class RiskAssessment {
             .map(each -> ListedFindings.in(each, request.comparison().listedFindings()))
             .toList(),
         report.failures(),
-        report.notExamined());
+        report.notExamined(),
+        List.of());
   }
 
   /** As {@link #inParts(RiskRequest, LongSupplier, Progress)}, in the view of a run. */
@@ -152,7 +153,8 @@ public final class RiskAssessment {
             answer(report),
             partitions,
             report.failures(),
-            Stream.concat(report.notExamined().stream(), notesOfGroups.stream()).toList()),
+            Stream.concat(report.notExamined().stream(), notesOfGroups.stream()).toList(),
+            List.of()),
         results);
   }
 

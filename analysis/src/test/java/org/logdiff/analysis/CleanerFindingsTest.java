@@ -59,8 +59,12 @@ class CleanerFindingsTest {
       }
       deed.on(logDirs.get(1));
       ComparisonRequest comparison =
-          new ComparisonRequest(
-              logDirs.stream().map(List::of).toList(), List.of(), List.of(), 1, 1 << 20, 100);
+          ComparisonRequest.builder()
+              .brokers(logDirs.stream().map(List::of).toList())
+              .threads(1)
+              .memoryBytes(1 << 20)
+              .listedFindings(100)
+              .build();
       List<String> all =
           Stream.concat(Stream.of("cleanup.policy=compact"), Arrays.stream(config)).toList();
       return RiskAssessment.run(
@@ -170,8 +174,12 @@ class CleanerFindingsTest {
       List<Path> logDirs = ReplicaWriter.write(aftermath, directory.path());
       ComparisonReport report =
           Comparison.run(
-              new ComparisonRequest(
-                  logDirs.stream().map(List::of).toList(), List.of(), List.of(), 1, 1 << 20, 100),
+              ComparisonRequest.builder()
+                  .brokers(logDirs.stream().map(List::of).toList())
+                  .threads(1)
+                  .memoryBytes(1 << 20)
+                  .listedFindings(100)
+                  .build(),
               Progress.NONE);
       assertEquals(Verdict.CONSISTENT, report.verdict());
       return report.partitions().get(0).findings().stream()

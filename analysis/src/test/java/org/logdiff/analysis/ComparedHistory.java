@@ -78,13 +78,13 @@ public final class ComparedHistory {
 
   static ComparisonRequest request(
       List<Path> logDirs, String topic, OperatorStatement statement, GivenConfig config) {
-    return new ComparisonRequest(
-            logDirs.stream().map(List::of).toList(),
-            List.of(topic + "-0"),
-            List.of(),
-            1,
-            MEMORY_BYTES,
-            LISTED_FINDINGS)
+    return ComparisonRequest.builder()
+        .brokers(logDirs.stream().map(List::of).toList())
+        .partitions(List.of(topic + "-0"))
+        .threads(1)
+        .memoryBytes(MEMORY_BYTES)
+        .listedFindings(LISTED_FINDINGS)
+        .build()
         .with(config, false)
         .withStatement(statement);
   }

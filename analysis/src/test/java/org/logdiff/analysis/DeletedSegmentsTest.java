@@ -124,7 +124,12 @@ class DeletedSegmentsTest {
 
   private static List<Finding> compare(List<List<Path>> directories) {
     return Comparison.run(
-            new ComparisonRequest(directories, List.of(), List.of(), 1, 1 << 20, 1000),
+            ComparisonRequest.builder()
+                .brokers(directories)
+                .threads(1)
+                .memoryBytes(1 << 20)
+                .listedFindings(1000)
+                .build(),
             Progress.NONE)
         .partitions()
         .get(0)

@@ -130,8 +130,13 @@ class GeneratedShapesTest {
             "--producers",
             "8"));
     ComparisonRequest request =
-        new ComparisonRequest(
-            List.of(List.of(directory)), List.of("foo-0"), List.of(), 1, AMPLE_BYTES, 1);
+        ComparisonRequest.builder()
+            .brokers(List.of(List.of(directory)))
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(AMPLE_BYTES)
+            .listedFindings(1)
+            .build();
     Plan plan = Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE).plan();
     assertEquals(
         List.of(2), new NeededStarts(plan).leftToOperator().stream().map(Broker::nodeId).toList());
@@ -174,7 +179,11 @@ class GeneratedShapesTest {
   }
 
   private static ComparisonRequest request(List<Path> brokers, int threads, long memoryBytes) {
-    return new ComparisonRequest(
-        brokers.stream().map(List::of).toList(), List.of(), List.of(), threads, memoryBytes, 1000);
+    return ComparisonRequest.builder()
+        .brokers(brokers.stream().map(List::of).toList())
+        .threads(threads)
+        .memoryBytes(memoryBytes)
+        .listedFindings(1000)
+        .build();
   }
 }

@@ -109,8 +109,13 @@ class HarmlessAdviceTest {
     List<Path> logDirs = ReplicaWriter.write(files, folder);
     NotedHistory.noted(History.history(noted)).apply(logDirs);
     ComparisonRequest request =
-        new ComparisonRequest(
-            logDirs.stream().map(List::of).toList(), List.of("foo-0"), List.of(), 1, 1 << 20, 10);
+        ComparisonRequest.builder()
+            .brokers(logDirs.stream().map(List::of).toList())
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(1 << 20)
+            .listedFindings(10)
+            .build();
     assertEquals(
         answer,
         RiskAssessment.run(new RiskRequest(request, files.nowMs(), GivenConfig.NONE), Progress.NONE)

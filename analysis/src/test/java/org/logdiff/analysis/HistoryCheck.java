@@ -41,13 +41,13 @@ final class HistoryCheck {
     try (RamDirectory directory = new RamDirectory()) {
       List<Path> logDirs = ReplicaWriter.write(aftermath, directory.path(), encoding);
       return Comparison.run(
-          new ComparisonRequest(
-              logDirs.stream().map(List::of).toList(),
-              List.of(ReplicaWriter.PARTITION.toString()),
-              List.of(),
-              1,
-              1 << 20,
-              1000),
+          ComparisonRequest.builder()
+              .brokers(logDirs.stream().map(List::of).toList())
+              .partitions(List.of(ReplicaWriter.PARTITION.toString()))
+              .threads(1)
+              .memoryBytes(1 << 20)
+              .listedFindings(1000)
+              .build(),
           Progress.NONE);
     }
   }

@@ -57,9 +57,10 @@ import org.logdiff.samples.generate.GenerateReplicas;
  */
 class LossLawTest {
   private static final LossOptions BY_KEY =
-      new LossOptions(MemoryScratch::new, true, List.of(), Integer.MAX_VALUE, false, false);
+      new LossOptions(
+          MemoryScratch::new, true, List.of(), Integer.MAX_VALUE, false, false, Set.of());
   private static final LossOptions BY_LOSS =
-      new LossOptions(MemoryScratch::new, true, List.of(), 0, false, false);
+      new LossOptions(MemoryScratch::new, true, List.of(), 0, false, false, Set.of());
   private static final List<LossOptions> WAYS =
       List.of(BY_KEY, BY_LOSS, BY_LOSS.storingFindings(false));
   private static final List<Knowledge> KNOWLEDGE =

@@ -37,7 +37,12 @@ class ManyEpochsTest {
             "--epochs",
             "" + epochs));
     ComparisonRequest request =
-        new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1);
+        ComparisonRequest.builder()
+            .brokers(List.of(List.of(cluster)))
+            .threads(1)
+            .memoryBytes(64 << 20)
+            .listedFindings(1)
+            .build();
     long before = ReadOnlyFile.totalBytesRead();
     assertEquals(
         Verdict.INCONSISTENT,

@@ -126,13 +126,13 @@ class NotesLawTest {
       long chunkBytes,
       Map<KeyHash, List<Long>> fromLogs) {
     ComparisonRequest request =
-        new ComparisonRequest(
-            life.logDirs(directory.path()).stream().map(List::of).toList(),
-            List.of(life.history().topic() + "-0"),
-            List.of(),
-            2,
-            memoryBytes,
-            1000);
+        ComparisonRequest.builder()
+            .brokers(life.logDirs(directory.path()).stream().map(List::of).toList())
+            .partitions(List.of(life.history().topic() + "-0"))
+            .threads(2)
+            .memoryBytes(memoryBytes)
+            .listedFindings(1000)
+            .build();
     return Comparison.result(
             EvidenceView.shared().newRun(),
             request,

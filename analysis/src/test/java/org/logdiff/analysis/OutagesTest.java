@@ -314,15 +314,16 @@ class OutagesTest {
     try (MemoryDirectory directory = new MemoryDirectory(files, 0)) {
       PartitionReport foo =
           Comparison.run(
-                  new ComparisonRequest(
+                  ComparisonRequest.builder()
+                      .brokers(
                           Stream.of("kafka1", "kafka2", "kafka3")
                               .map(name -> List.of(directory.path().resolve(name)))
-                              .toList(),
-                          List.of("bar-0", "foo-0"),
-                          List.of(),
-                          1,
-                          1 << 20,
-                          100)
+                              .toList())
+                      .partitions(List.of("bar-0", "foo-0"))
+                      .threads(1)
+                      .memoryBytes(1 << 20)
+                      .listedFindings(100)
+                      .build()
                       .withStatement(
                           new OperatorStatement(true, Optional.of(List.of(new Outage("2"))))),
                   Progress.NONE)

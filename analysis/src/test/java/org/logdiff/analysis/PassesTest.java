@@ -73,7 +73,12 @@ class PassesTest {
             .map(name -> List.of(directory.resolve(name)))
             .toList();
     ComparisonRequest request =
-        new ComparisonRequest(brokers, List.of(), List.of(), 1, memoryMib << 20, 1)
+        ComparisonRequest.builder()
+            .brokers(brokers)
+            .threads(1)
+            .memoryBytes(memoryMib << 20)
+            .listedFindings(1)
+            .build()
             .withLosses(LossOptions.DEFAULT.storingFindings(false));
 
     long beforeBytes = ReadOnlyFile.totalBytesRead();

@@ -24,7 +24,8 @@ public record Planned(PartitionResult result) {
   }
 
   public static Planned of(PartitionRisk risk) {
-    RiskReport report = new RiskReport(0, risk.answer(), List.of(risk), List.of(), List.of());
+    RiskReport report =
+        new RiskReport(0, risk.answer(), List.of(risk), List.of(), List.of(), List.of());
     return new Planned(RiskAssessment.resultOf(EvidenceView.shared(), report).partitions().get(0));
   }
 

@@ -50,7 +50,13 @@ class PlannedStopsTest {
       Result<ComparisonReport> compared =
           Comparison.result(
               view,
-              new ComparisonRequest(brokers, List.of(), List.of("foo"), 1, 64L << 20, 100),
+              ComparisonRequest.builder()
+                  .brokers(brokers)
+                  .topic("foo")
+                  .threads(1)
+                  .memoryBytes(64L << 20)
+                  .listedFindings(100)
+                  .build(),
               Progress.NONE);
 
       Action rebuild =

@@ -149,7 +149,13 @@ final class ReplicaIncident {
     if (!down.isEmpty()) {
       StartRequest request =
           new StartRequest(
-              down, running, GivenConfig.NONE, nowMs(), MetadataVersions.any(), BrokerNames.STORED);
+              down,
+              running,
+              GivenConfig.NONE,
+              nowMs(),
+              MetadataVersions.any(),
+              false,
+              BrokerNames.STORED);
       Starts.Reading reading =
           new Starts.Reading(
               new ReplicaExamination(

@@ -133,13 +133,13 @@ class RiskPropertyTest {
     try (RamDirectory directory = new RamDirectory()) {
       List<Path> logDirs = ReplicaWriter.write(aftermath, directory.path());
       ComparisonRequest comparison =
-          new ComparisonRequest(
-              logDirs.stream().map(List::of).toList(),
-              List.of(ReplicaWriter.PARTITION.toString()),
-              List.of(),
-              1,
-              1 << 18,
-              100_000);
+          ComparisonRequest.builder()
+              .brokers(logDirs.stream().map(List::of).toList())
+              .partitions(List.of(ReplicaWriter.PARTITION.toString()))
+              .threads(1)
+              .memoryBytes(1 << 18)
+              .listedFindings(100_000)
+              .build();
       GivenConfig config =
           GivenConfig.of(
               List.of(

@@ -204,8 +204,12 @@ class SameAnswerTest {
   }
 
   private static ComparisonRequest request(List<Path> brokers, int threads, long memoryBytes) {
-    return new ComparisonRequest(
-        brokers.stream().map(List::of).toList(), List.of(), List.of(), threads, memoryBytes, 1000);
+    return ComparisonRequest.builder()
+        .brokers(brokers.stream().map(List::of).toList())
+        .threads(threads)
+        .memoryBytes(memoryBytes)
+        .listedFindings(1000)
+        .build();
   }
 
   private static List<List<Path>> permutations(List<Path> paths) {

@@ -46,13 +46,12 @@ class SameRiskTest {
   private static RiskReport assess(
       List<Path> brokers, int threads, long memoryBytes, long chunkBytes) {
     ComparisonRequest comparison =
-        new ComparisonRequest(
-            brokers.stream().map(List::of).toList(),
-            List.of(),
-            List.of(),
-            threads,
-            memoryBytes,
-            1000);
+        ComparisonRequest.builder()
+            .brokers(brokers.stream().map(List::of).toList())
+            .threads(threads)
+            .memoryBytes(memoryBytes)
+            .listedFindings(1000)
+            .build();
     return RiskAssessment.run(
         EvidenceView.shared(),
         new RiskRequest(comparison, AT_MS, GivenConfig.NONE),

@@ -175,7 +175,13 @@ final class SignsCampaign {
   private static List<PartitionReport> compare(
       List<List<Path>> brokers, List<String> partitions, Premise premise) {
     ComparisonRequest request =
-        new ComparisonRequest(brokers, partitions, List.of(), 1, MEMORY_BYTES, LISTED_FINDINGS)
+        ComparisonRequest.builder()
+            .brokers(brokers)
+            .partitions(partitions)
+            .threads(1)
+            .memoryBytes(MEMORY_BYTES)
+            .listedFindings(LISTED_FINDINGS)
+            .build()
             .with(premise.config(), false)
             .withStatement(premise.statement());
     return Comparison.run(request, Progress.NONE).partitions();

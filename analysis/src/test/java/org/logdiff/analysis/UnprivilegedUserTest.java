@@ -63,13 +63,13 @@ class UnprivilegedUserTest {
     public static void main(String[] arguments) {
       ComparisonReport report =
           Comparison.run(
-              new ComparisonRequest(
-                  Stream.of(arguments).map(a -> List.of(Path.of(a))).toList(),
-                  List.of("foo-0"),
-                  List.of(),
-                  1,
-                  1 << 20,
-                  100),
+              ComparisonRequest.builder()
+                  .brokers(Stream.of(arguments).map(a -> List.of(Path.of(a))).toList())
+                  .partition("foo-0")
+                  .threads(1)
+                  .memoryBytes(1 << 20)
+                  .listedFindings(100)
+                  .build(),
               Progress.NONE);
       System.out.println(report.verdict());
       report.failures().forEach(System.out::println);

@@ -72,7 +72,7 @@ class WholePlanTest {
                 of.clusterId(),
                 false,
                 of.notExamined(),
-                new Coverage(3, 0, List.of(), false, List.of(borders)),
+                new Coverage(3, 0, List.of(), false, List.of(borders), false),
                 List.of(),
                 of.premises()),
             copied.command(),

@@ -112,7 +112,12 @@ class LargeJsonTest {
           }
         };
     ComparisonRequest request =
-        new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1000);
+        ComparisonRequest.builder()
+            .brokers(List.of(List.of(cluster)))
+            .threads(1)
+            .memoryBytes(64 << 20)
+            .listedFindings(1000)
+            .build();
     try (EvidenceView view = new EvidenceView()) {
       StagedComparison<Progress> staged = Comparison.inStages(view, request, Progress.NONE);
       assertTrue(FurtherKeys.lackFindings(staged.first().report().partitions().get(1).findings()));

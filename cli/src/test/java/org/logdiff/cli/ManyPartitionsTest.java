@@ -144,8 +144,13 @@ class ManyPartitionsTest {
   @Test
   void theAnswersAboutThePastAreTriedOnlyForAnOutputThatShowsThem() {
     ComparisonRequest request =
-        new ComparisonRequest(
-            List.of(List.of(cluster)), List.of("foo-0"), List.of(), 1, 64 << 20, 1);
+        ComparisonRequest.builder()
+            .brokers(List.of(List.of(cluster)))
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(64 << 20)
+            .listedFindings(1)
+            .build();
     assertFalse(outcomes(request).isEmpty());
     assertEquals(
         List.of(),

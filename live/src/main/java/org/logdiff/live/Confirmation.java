@@ -120,14 +120,15 @@ public final class Confirmation {
 
   private static ComparisonRequest narrowed(
       ComparisonRequest request, Set<TopicPartition> partitions) {
-    return new ComparisonRequest(
-            request.directories(),
-            partitions.stream().map(Object::toString).toList(),
-            List.of(),
-            request.threads(),
-            request.memoryBytes(),
-            request.listedFindings())
-        .with(request.config(), request.ignoresIds())
+    return ComparisonRequest.builder()
+        .brokers(request.directories())
+        .partitions(partitions.stream().map(Object::toString).toList())
+        .threads(request.threads())
+        .memoryBytes(request.memoryBytes())
+        .listedFindings(request.listedFindings())
+        .config(request.config())
+        .ignoresIds(request.ignoresIds())
+        .build()
         .withStatement(request.statement())
         .withItemized(request.itemized())
         .withBrokerNames(request.brokerNames())

@@ -93,7 +93,12 @@ class ClusterFetchTest {
   }
 
   private static ComparisonRequest request(List<List<Path>> directories) {
-    return new ComparisonRequest(directories, List.of(), List.of(), 1, 32 << 20, 1000);
+    return ComparisonRequest.builder()
+        .brokers(directories)
+        .threads(1)
+        .memoryBytes(32 << 20)
+        .listedFindings(1000)
+        .build();
   }
 
   private ComparisonReport compare() throws IOException {

@@ -80,7 +80,12 @@ class ClusterStreamTest {
   private final AtomicLong mostBytesOnDisk = new AtomicLong();
 
   private static ComparisonRequest requestFor(List<List<Path>> directories) {
-    return new ComparisonRequest(directories, List.of(), List.of(), 1, 32 << 20, 1000);
+    return ComparisonRequest.builder()
+        .brokers(directories)
+        .threads(1)
+        .memoryBytes(32 << 20)
+        .listedFindings(1000)
+        .build();
   }
 
   private static TopicPartition named(String name) {
@@ -523,7 +528,12 @@ class ClusterStreamTest {
     write("b-0", "k=1");
     selection = new PartitionSelection(List.of("a-0", "b-0", "c-0"), List.of());
     request =
-        new ComparisonRequest(List.of(), selection.partitions(), List.of(), 1, 32 << 20, 1000);
+        ComparisonRequest.builder()
+            .partitions(selection.partitions())
+            .threads(1)
+            .memoryBytes(32 << 20)
+            .listedFindings(1000)
+            .build();
     ComparisonReport report = streamed();
     assertEquals(1, report.failures().size(), report.failures()::toString);
     assertEquals(answers(whole()), answers(report));

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -103,7 +102,7 @@ class MetadataLogFetchTest {
     Confirmation.run(
         EvidenceView.shared(),
         fetch,
-        new ComparisonRequest(List.of(), List.of(), List.of(), 1, 32 << 20, 1000));
+        ComparisonRequest.builder().threads(1).memoryBytes(32 << 20).listedFindings(1000).build());
 
     try (Stream<Path> all = Files.walk(folder)) {
       assertEquals(

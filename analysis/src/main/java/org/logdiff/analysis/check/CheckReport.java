@@ -27,14 +27,4 @@ public record CheckReport(
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
   }
-
-  /** With no start simulated. */
-  public CheckReport(
-      CheckLevel level,
-      List<CheckedLogDir> logDirs,
-      List<CheckedPartition> partitions,
-      List<String> failures,
-      List<NotExamined> notExamined) {
-    this(level, logDirs, partitions, failures, notExamined, List.of());
-  }
 }

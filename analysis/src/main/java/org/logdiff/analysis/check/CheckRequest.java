@@ -30,17 +30,6 @@ public record CheckRequest(
     topicGlobs = List.copyOf(topicGlobs);
   }
 
-  /** With brokers called after their directories. */
-  public CheckRequest(
-      List<List<Path>> paths,
-      List<String> partitions,
-      List<String> topicGlobs,
-      CheckLevel level,
-      GivenConfig config,
-      int threads) {
-    this(paths, partitions, topicGlobs, level, config, threads, false);
-  }
-
   /** Begins a request; what is not said is as on the command line. */
   public static Builder builder() {
     return new Builder();
@@ -91,7 +80,7 @@ public record CheckRequest(
     }
 
     public CheckRequest build() {
-      return new CheckRequest(brokers, partitions, topicGlobs, level, config, threads);
+      return new CheckRequest(brokers, partitions, topicGlobs, level, config, threads, false);
     }
   }
 }

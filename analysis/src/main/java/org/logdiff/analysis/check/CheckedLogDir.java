@@ -15,9 +15,4 @@ public record CheckedLogDir(String name, Path path, List<Finding> findings, Inte
   public CheckedLogDir {
     findings = List.copyOf(findings);
   }
-
-  /** Of an unknown node. */
-  public CheckedLogDir(String name, Path path, List<Finding> findings) {
-    this(name, path, findings, null);
-  }
 }

@@ -29,15 +29,4 @@ public record CheckedPartition(
     findings = List.copyOf(findings);
     notExamined = List.copyOf(notExamined);
   }
-
-  /** Without knowing where the cluster has the partition. */
-  public CheckedPartition(
-      String partition,
-      String topicId,
-      ReplicaSummary replica,
-      List<Finding> findings,
-      long findingsNotListed,
-      List<NotExamined> notExamined) {
-    this(partition, topicId, replica, findings, findingsNotListed, notExamined, Placement.UNKNOWN);
-  }
 }

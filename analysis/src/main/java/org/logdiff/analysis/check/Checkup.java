@@ -216,7 +216,8 @@ public final class Checkup {
                         notes.stream(),
                         partitions.stream().flatMap(each -> each.notExamined().stream()))
                     .toList()),
-            notes),
+            notes,
+            List.of()),
         Stream.concat(ofLogDirs.stream(), ofReplicas.stream()).toList());
   }
 
@@ -430,7 +431,7 @@ public final class Checkup {
                   .filter(broker::isAsked)
                   .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::kind))
                   .toList();
-      checked.add(new CheckedLogDir(broker.name(), path, findings));
+      checked.add(new CheckedLogDir(broker.name(), path, findings, null));
     }
     return checked;
   }
@@ -484,6 +485,7 @@ public final class Checkup {
     return new CheckedLogDir(
         broker.name(),
         path,
-        quoted.ofLogDir(copy, broker.name()).stream().filter(broker::isAsked).toList());
+        quoted.ofLogDir(copy, broker.name()).stream().filter(broker::isAsked).toList(),
+        null);
   }
 }

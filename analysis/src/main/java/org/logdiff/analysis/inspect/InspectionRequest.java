@@ -27,29 +27,6 @@ public record InspectionRequest(
     boolean explains,
     Optional<InternalTopic> payload,
     boolean readsAllLogs) {
-  /** One that only lists the partitions of a log dir, unless something is looked for. */
-  public InspectionRequest(
-      List<String> paths,
-      Selection selection,
-      Detail detail,
-      Optional<ValueDecoder> decoder,
-      boolean readsPayloads,
-      boolean showsAllFiles,
-      boolean showsBytes,
-      boolean explains,
-      Optional<InternalTopic> payload) {
-    this(
-        paths,
-        selection,
-        detail,
-        decoder,
-        readsPayloads,
-        showsAllFiles,
-        showsBytes,
-        explains,
-        payload,
-        false);
-  }
 
   public InspectionRequest {
     paths = List.copyOf(paths);

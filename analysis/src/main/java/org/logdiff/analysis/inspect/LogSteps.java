@@ -134,7 +134,8 @@ public final class LogSteps {
             all.limit(),
             all.fromEnd(),
             all.isDescending(),
-            all.isExhaustive());
+            all.isExhaustive(),
+            List.of());
     return first(late, LogEntry::isRecord);
   }
 
@@ -195,7 +196,8 @@ public final class LogSteps {
             all.limit(),
             all.fromEnd(),
             isBackward,
-            all.isExhaustive());
+            all.isExhaustive(),
+            List.of());
     run(own, Detail.BATCHES, Optional.empty(), new BatchVisit(visitor));
   }
 
@@ -247,7 +249,8 @@ public final class LogSteps {
         Long.MAX_VALUE,
         false,
         isDescending,
-        false);
+        false,
+        List.of());
   }
 
   private Optional<LogEntry> first(Selection selection, Predicate<LogEntry> isMeant) {
@@ -280,7 +283,8 @@ public final class LogSteps {
             false,
             false,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         listener);
   }
 

@@ -58,45 +58,12 @@ public record Selection(
           Long.MAX_VALUE,
           false,
           false,
-          false);
+          false,
+          List.of());
 
   public Selection {
     kinds = Set.copyOf(kinds);
     filters = List.copyOf(filters);
-  }
-
-  /** One without further conditions. */
-  public Selection(
-      long firstOffset,
-      long lastOffset,
-      long fromMs,
-      long toMs,
-      Optional<KeyFilter> key,
-      OptionalLong producerId,
-      OptionalInt producerEpoch,
-      OptionalInt leaderEpoch,
-      Set<RecordKind> kinds,
-      Optional<Pattern> grep,
-      long limit,
-      boolean fromEnd,
-      boolean isDescending,
-      boolean isExhaustive) {
-    this(
-        firstOffset,
-        lastOffset,
-        fromMs,
-        toMs,
-        key,
-        producerId,
-        producerEpoch,
-        leaderEpoch,
-        kinds,
-        grep,
-        limit,
-        fromEnd,
-        isDescending,
-        isExhaustive,
-        List.of());
   }
 
   /** The same with another pattern for values, and other further conditions. */

@@ -21,21 +21,11 @@ public record Coverage(
     boolean isRestUnavailable) {
 
   /** Nothing was found out. */
-  public static final Coverage NONE = new Coverage(null, 0, List.of(), false, List.of());
+  public static final Coverage NONE = new Coverage(null, 0, List.of(), false, List.of(), false);
 
   public Coverage {
     missing = List.copyOf(missing);
     unknown = List.copyOf(unknown);
-  }
-
-  /** Without a statement of the operator. */
-  public Coverage(
-      Integer replicasAssigned,
-      int replicasNotCompared,
-      List<MissingReplica> missing,
-      boolean isTiered,
-      List<UnknownEvidence> unknown) {
-    this(replicasAssigned, replicasNotCompared, missing, isTiered, unknown, false);
   }
 
   /**

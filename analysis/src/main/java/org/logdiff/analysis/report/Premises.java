@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.Inquiry;
 
 /**
  * What the answer for a partition takes from the operator, and what it would still need.
@@ -88,21 +89,11 @@ public record Premises(
       List<String> outcomes,
       List<String> logFolders,
       boolean areLogsComplete) {
-    public static final Inquiry NONE = new Inquiry(null, false, null, List.of(), List.of());
+    public static final Inquiry NONE = new Inquiry(null, false, null, List.of(), List.of(), false);
 
     public Inquiry {
       outcomes = List.copyOf(outcomes);
       logFolders = List.copyOf(logFolders);
-    }
-
-    /** Where text logs may help. */
-    public Inquiry(
-        Long sinceMs,
-        boolean isByProducerClock,
-        Long shortestOutageMs,
-        List<String> outcomes,
-        List<String> logFolders) {
-      this(sinceMs, isByProducerClock, shortestOutageMs, outcomes, logFolders, false);
     }
 
     public Inquiry with(List<String> otherOutcomes, List<String> otherFolders) {

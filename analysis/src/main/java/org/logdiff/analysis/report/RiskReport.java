@@ -22,14 +22,4 @@ public record RiskReport(
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
   }
-
-  /** With no start simulated. */
-  public RiskReport(
-      long atMs,
-      PartitionRisk.Answer answer,
-      List<PartitionRisk> partitions,
-      List<String> failures,
-      List<NotExamined> notExamined) {
-    this(atMs, answer, partitions, failures, notExamined, List.of());
-  }
 }

@@ -83,7 +83,8 @@ class BytesReadTest {
             jump.limit(),
             false,
             false,
-            true);
+            true,
+            List.of());
     Collected.of(partition, scan, Detail.RECORDS);
     assertTrue(ReadOnlyFile.totalBytesRead() - before > GIBIBYTE);
   }
@@ -112,6 +113,7 @@ class BytesReadTest {
         limit,
         fromEnd,
         false,
-        false);
+        false,
+        List.of());
   }
 }

@@ -26,7 +26,8 @@ final class Collected implements InspectionListener {
             false,
             false,
             explains,
-            Optional.empty());
+            Optional.empty(),
+            false);
     Inspection.run(request, collected);
     return collected;
   }

@@ -129,7 +129,8 @@ class LayoutTest {
             false,
             true,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         collected);
     assertEquals(List.of(), collected.failures);
     return collected;

@@ -30,7 +30,8 @@ class PartitionNotesTest {
             showsAllFiles,
             false,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         collected);
     assertEquals(List.of(), collected.failures);
     return collected.all(Item.Note.class).stream().map(Item.Note::text).toList();

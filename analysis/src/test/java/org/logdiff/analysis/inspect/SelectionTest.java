@@ -128,7 +128,8 @@ class SelectionTest {
         Long.MAX_VALUE,
         false,
         false,
-        false);
+        false,
+        List.of());
   }
 
   private List<Path> indexes() throws IOException {
@@ -175,7 +176,8 @@ class SelectionTest {
         random.nextInt(2) == 0 ? 1 + random.nextInt(40) : Long.MAX_VALUE,
         random.nextInt(3) == 0,
         random.nextInt(3) == 0,
-        false);
+        false,
+        List.of());
   }
 
   private List<Long> expected(Selection selection) {

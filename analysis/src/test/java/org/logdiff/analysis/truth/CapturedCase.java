@@ -50,13 +50,12 @@ record CapturedCase(Path directory) {
 
   /** Asks for all partitions that some of the brokers share. */
   ComparisonRequest request(List<Path> brokers) {
-    return new ComparisonRequest(
-        brokers.stream().map(List::of).toList(),
-        List.of(),
-        List.of(),
-        THREADS,
-        MEMORY_BYTES,
-        LISTED_FINDINGS);
+    return ComparisonRequest.builder()
+        .brokers(brokers.stream().map(List::of).toList())
+        .threads(THREADS)
+        .memoryBytes(MEMORY_BYTES)
+        .listedFindings(LISTED_FINDINGS)
+        .build();
   }
 
   /** All orders in which the brokers can be given. */

@@ -47,7 +47,8 @@ class CorpusCheckTest {
                 List.of(),
                 CheckLevel.DEEP,
                 GivenConfig.NONE,
-                1),
+                1,
+                false),
             Progress.NONE);
     for (CheckedPartition partition : report.partitions()) {
       for (Finding finding : partition.findings()) {

@@ -56,13 +56,13 @@ class RiskTruthTest {
     List<Integer> wanted =
         brokers.length == 0 ? List.of(1, 2, 3) : java.util.Arrays.stream(brokers).boxed().toList();
     ComparisonRequest comparison =
-        new ComparisonRequest(
-            wanted.stream().map(n -> List.of(sample.broker("kafka" + n))).toList(),
-            List.of(partition),
-            List.of(),
-            1,
-            1 << 20,
-            100);
+        ComparisonRequest.builder()
+            .brokers(wanted.stream().map(n -> List.of(sample.broker("kafka" + n))).toList())
+            .partition(partition)
+            .threads(1)
+            .memoryBytes(1 << 20)
+            .listedFindings(100)
+            .build();
     RiskReport report =
         RiskAssessment.run(new RiskRequest(comparison, capturedMs(sample), config), Progress.NONE);
     assertEquals(List.of(), report.failures());

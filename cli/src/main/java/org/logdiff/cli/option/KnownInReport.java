@@ -41,7 +41,12 @@ public final class KnownInReport {
             .toList();
     List<CheckedPartition> partitions = report.partitions().stream().map(this::without).toList();
     return new CheckReport(
-        report.level(), logDirs, partitions, report.failures(), withCount(report.notExamined()));
+        report.level(),
+        logDirs,
+        partitions,
+        report.failures(),
+        withCount(report.notExamined()),
+        List.of());
   }
 
   /** The findings of the starts that a plan has, without the known ones. */

@@ -369,19 +369,17 @@ public final class RiskCommand extends ConsoleCommand {
             redact.redacts(),
             console::complain);
     ComparisonRequest comparison =
-        new ComparisonRequest(
-                brokers(directories),
-                selection.partitions(),
-                selection.topicGlobs(),
-                threads,
-                capacity.memoryBytes(),
-                LISTED,
-                false,
-                false,
-                false,
-                redact.redacts(),
-                given,
-                ignoresIds)
+        ComparisonRequest.builder()
+            .brokers(brokers(directories))
+            .partitions(selection.partitions())
+            .topics(selection.topicGlobs())
+            .threads(threads)
+            .memoryBytes(capacity.memoryBytes())
+            .listedFindings(LISTED)
+            .namesNodes(redact.redacts())
+            .config(given)
+            .ignoresIds(ignoresIds)
+            .build()
             .withBrokerNames(console.brokerNames())
             .withExcludedTopics(state.excludedGlobs());
     long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();

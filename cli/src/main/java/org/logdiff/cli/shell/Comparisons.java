@@ -199,22 +199,10 @@ final class Comparisons {
         recipe
             .withOption("--show-values", hasValues ? List.of("--show-values") : List.of())
             .withRequest(
-                new ComparisonRequest(
-                        old.directories(),
-                        old.partitions(),
-                        old.topicGlobs(),
-                        old.threads(),
-                        old.memoryBytes(),
-                        old.listedFindings(),
-                        hasValues,
-                        old.manifest(),
-                        isDrawn,
-                        old.namesNodes(),
-                        old.config(),
-                        old.ignoresIds(),
-                        old.statement())
-                    .withBrokerNames(old.brokerNames())
-                    .withExcludedTopics(old.excludedTopicGlobs())
+                old.toBuilder()
+                    .exhibitBytes(hasValues)
+                    .outline(isDrawn)
+                    .build()
                     .withLosses(
                         old.losses()
                             .storingFindings(listsEachKey)
@@ -228,17 +216,13 @@ final class Comparisons {
           "only one broker's directories were given; a comparison needs at least two");
     }
     ComparisonRequest request =
-        new ComparisonRequest(
-                session.holdings().paths(),
-                partitions,
-                List.of(),
-                Runtime.getRuntime().availableProcessors(),
-                MEMORY_BYTES,
-                LISTED_FINDINGS,
-                session.settings().showsValues(),
-                false,
-                false,
-                false)
+        ComparisonRequest.builder()
+            .brokers(session.holdings().paths())
+            .partitions(partitions)
+            .memoryBytes(MEMORY_BYTES)
+            .listedFindings(LISTED_FINDINGS)
+            .exhibitBytes(session.settings().showsValues())
+            .build()
             .withBrokerNames(session.holdings().names())
             .withLosses(ScratchFile.forLosses(false));
     List<String> options = new ArrayList<>();

@@ -126,7 +126,8 @@ final class WhyCommand extends ShowingCommand {
               Optional.empty(),
               GivenConfig.of(List.of()),
               0,
-              OptionalLong.of(asked));
+              OptionalLong.of(asked),
+              false);
     } catch (InvalidConfigException e) {
       throw new IllegalStateException(e);
     }

@@ -213,6 +213,7 @@ public final class StartCommand extends ConsoleCommand {
               described,
               request.atMs(),
               readable.get(),
+              false,
               console.brokerNames()),
           whole,
           Optional.of(compared),
@@ -282,19 +283,13 @@ public final class StartCommand extends ConsoleCommand {
   private ComparisonRequest comparison(
       List<List<Path>> brokers, GivenConfig given, RedactOptions.Privacy privacy) {
     ComparisonRequest request =
-        new ComparisonRequest(
-                brokers,
-                List.of(),
-                List.of(),
-                Runtime.getRuntime().availableProcessors(),
-                new MemoryBudget().convert(MemoryBudget.AUTO),
-                LISTED_FINDINGS,
-                false,
-                false,
-                false,
-                redact.redacts(),
-                given,
-                false)
+        ComparisonRequest.builder()
+            .brokers(brokers)
+            .memoryBytes(new MemoryBudget().convert(MemoryBudget.AUTO))
+            .listedFindings(LISTED_FINDINGS)
+            .namesNodes(redact.redacts())
+            .config(given)
+            .build()
             .withBrokerNames(console.brokerNames())
             .withStatement(statement.given(spec.commandLine()));
     return privacy.settingApart(

@@ -205,19 +205,19 @@ final class RecordedRequest {
               : "the report was made from partition directories, so give the same ones");
     }
     return new ReportRecipe(
-        new ComparisonRequest(
-                brokers,
-                selection.partitions(),
-                selection.topicGlobs(),
-                Runtime.getRuntime().availableProcessors(),
-                MEMORY_BYTES,
-                Math.max(1, maxKeys),
-                evidence.showsValues(),
-                evidence.wantsManifest(),
-                false,
-                document.path("isRedacted").booleanValue(),
-                logs.map(settings::withBrokerLogs).orElse(settings),
-                ignoresIds,
+        ComparisonRequest.builder()
+            .brokers(brokers)
+            .partitions(selection.partitions())
+            .topics(selection.topicGlobs())
+            .memoryBytes(MEMORY_BYTES)
+            .listedFindings(Math.max(1, maxKeys))
+            .exhibitBytes(evidence.showsValues())
+            .manifest(evidence.wantsManifest())
+            .namesNodes(document.path("isRedacted").booleanValue())
+            .config(logs.map(settings::withBrokerLogs).orElse(settings))
+            .ignoresIds(ignoresIds)
+            .build()
+            .withStatement(
                 new OperatorStatement(
                     stated.hadNoUncleanElection(),
                     stated.outages(),

@@ -41,7 +41,13 @@ class ComparedShareTest {
     List<List<Path>> brokers =
         Samples.named("lost-tombstone").brokers().stream().map(List::of).toList();
     Comparison.run(
-        new ComparisonRequest(brokers, List.of("foo-0"), List.of(), 1, 1 << 20, 10),
+        ComparisonRequest.builder()
+            .brokers(brokers)
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(1 << 20)
+            .listedFindings(10)
+            .build(),
         new Progress() {
           @Override
           public void plannedInPasses(String stepEnding, LongSupplier bytesTotal) {

@@ -110,7 +110,8 @@ class InspectionJsonTest {
             false,
             false,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         listener);
   }
 

@@ -194,7 +194,8 @@ class IndexVerificationTest {
                 List.of(),
                 CheckLevel.NORMAL,
                 GivenConfig.NONE,
-                1),
+                1,
+                false),
             Progress.NONE);
     assertEquals(List.of(), report.failures());
     return report.partitions().stream().anyMatch(p -> !p.findings().isEmpty());

@@ -32,7 +32,12 @@ class SymptomsTest {
   void aCopyOfTheWrongReplicaIsToldFromACopyOfACorrectOne(String sample) throws IOException {
     List<List<Path>> brokers = Samples.named(sample).brokers().stream().map(List::of).toList();
     ComparisonRequest request =
-        new ComparisonRequest(brokers, List.of(), List.of(), 1, 64 << 20, 1000);
+        ComparisonRequest.builder()
+            .brokers(brokers)
+            .threads(1)
+            .memoryBytes(64 << 20)
+            .listedFindings(1000)
+            .build();
     int losses = 0;
     for (PartitionReport report : Comparison.run(request, Progress.NONE).partitions()) {
       List<StoredFindings> stored =

@@ -52,6 +52,7 @@ public final class Nodes {
                 GivenConfig.NONE,
                 0,
                 MetadataVersions.any(),
+                false,
                 BrokerNames.STORED))
         .replay();
   }

@@ -98,6 +98,7 @@ public final class Slim {
                   GivenConfig.NONE,
                   0,
                   MetadataVersions.any(),
+                  false,
                   BrokerNames.STORED))
           .replay();
     }

@@ -60,11 +60,12 @@ public final class ReplicaRecords implements InspectionListener {
             selection,
             Detail.RECORDS,
             Optional.empty(),
-            selection.key().isPresent(), // those of internal topics are found as they are shown
+            selection.key().isPresent(),
             false,
             false,
             explains,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         this);
   }
 
@@ -85,7 +86,8 @@ public final class ReplicaRecords implements InspectionListener {
         all.limit(),
         false,
         false,
-        false);
+        false,
+        List.of());
   }
 
   @Override

@@ -457,7 +457,8 @@ public final class SlimCollector {
                     selection.topicGlobs(),
                     CheckLevel.NORMAL,
                     request.config(),
-                    request.threads()),
+                    request.threads(),
+                    false),
                 BrokerNames.byNodeId(true),
                 progress)
             .report();

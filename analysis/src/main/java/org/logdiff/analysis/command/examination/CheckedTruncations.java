@@ -69,7 +69,8 @@ public record CheckedTruncations(EvidenceView view, CheckRequest request, Broker
                     report.logDirs(),
                     partitions,
                     report.failures(),
-                    report.notExamined()))
+                    report.notExamined(),
+                    List.of()))
             .withFirstPlanned(
                 Stream.concat(checked.firstPlanned().stream(), comparison.firstPlanned().stream())
                     .toList());

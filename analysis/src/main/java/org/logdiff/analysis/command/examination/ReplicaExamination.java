@@ -41,14 +41,14 @@ public record ReplicaExamination(
       BrokerNames names) {
     return new ReplicaExamination(
         view,
-        new ComparisonRequest(
-                replicas,
-                List.of(partition.toString()),
-                List.of(),
-                1,
-                MEMORY_BYTES,
-                LISTED_FINDINGS)
-            .with(config, false)
+        ComparisonRequest.builder()
+            .brokers(replicas)
+            .partition(partition.toString())
+            .threads(1)
+            .memoryBytes(MEMORY_BYTES)
+            .listedFindings(LISTED_FINDINGS)
+            .config(config)
+            .build()
             .withBrokerNames(names)
             .withLosses(LossOptions.DEFAULT.storingFindings(false)),
         Optional.empty());

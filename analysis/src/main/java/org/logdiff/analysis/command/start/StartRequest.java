@@ -28,17 +28,6 @@ public record StartRequest(
     beside = beside.stream().map(List::copyOf).toList();
   }
 
-  /** With brokers called after their directories. */
-  public StartRequest(
-      List<List<Path>> brokers,
-      List<List<Path>> beside,
-      GivenConfig config,
-      long atMs,
-      MetadataVersions release,
-      BrokerNames brokerNames) {
-    this(brokers, beside, config, atMs, release, false, brokerNames);
-  }
-
   public StartRequest with(GivenConfig other) {
     return new StartRequest(brokers, beside, other, atMs, release, namesNodes, brokerNames);
   }

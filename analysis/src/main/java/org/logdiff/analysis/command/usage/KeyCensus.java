@@ -104,7 +104,8 @@ final class KeyCensus implements PassListener {
         own.indexIntervalBytes(),
         own.producerIdExpirationMs(),
         map.dedupeBufferBytes(),
-        map.dedupeBufferLoadFactor());
+        map.dedupeBufferLoadFactor(),
+        CleanerConfig.DEFAULTS.maxDecompressedMessageBytes());
   }
 
   private void reset() {

@@ -213,7 +213,8 @@ final class MovableFiles {
 
   private StartReport start(List<Account> without) {
     StartRequest request =
-        new StartRequest(List.of(logDirs), List.of(), config, atMs, MetadataVersions.any(), names);
+        new StartRequest(
+            List.of(logDirs), List.of(), config, atMs, MetadataVersions.any(), false, names);
     EvidenceView moved =
         view.without(
             without.stream()

@@ -11,6 +11,7 @@ import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
@@ -114,7 +115,7 @@ final class PartitionCheckup {
             failures);
     if (opened.isEmpty()) {
       return new CheckedPartition(
-          source.partition().toString(), topicId, null, List.of(), 0, notes);
+          source.partition().toString(), topicId, null, List.of(), 0, notes, Placement.UNKNOWN);
     }
     try (Replica whole = opened.get()) {
       Replica replica = target.part(whole);
@@ -176,7 +177,8 @@ final class PartitionCheckup {
               .sorted(ORDER)
               .toList(),
           findings.notListed(),
-          notes);
+          notes,
+          Placement.UNKNOWN);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.evidence.replica.ReplicaSummaries;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.evidence.replica.slim.Stored;
@@ -67,7 +68,8 @@ public record QuotedCheck(
             .filter(target::isAsked)
             .toList(),
         there.findingsNotListed(),
-        there.notExamined().stream().map(QuotedCheck::withCause).toList());
+        there.notExamined().stream().map(QuotedCheck::withCause).toList(),
+        Placement.UNKNOWN);
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause, and have these words. */

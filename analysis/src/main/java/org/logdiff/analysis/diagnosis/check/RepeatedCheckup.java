@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.EvidenceView;
@@ -97,6 +98,7 @@ final class RepeatedCheckup {
         checked.replica(),
         confirmed,
         checked.findingsNotListed(),
-        notes);
+        notes,
+        Placement.UNKNOWN);
   }
 }

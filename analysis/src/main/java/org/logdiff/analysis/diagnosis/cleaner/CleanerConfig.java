@@ -49,35 +49,8 @@ public record CleanerConfig(
           4096,
           86_400_000L,
           128L << 20,
-          0.9);
-
-  /** With Kafka's default for the size of a decompressed record. */
-  public CleanerConfig(
-      boolean compacted,
-      long deleteRetentionMs,
-      double minCleanableDirtyRatio,
-      long minCompactionLagMs,
-      long maxCompactionLagMs,
-      int segmentBytes,
-      int segmentIndexBytes,
-      int indexIntervalBytes,
-      long producerIdExpirationMs,
-      long dedupeBufferBytes,
-      double dedupeBufferLoadFactor) {
-    this(
-        compacted,
-        deleteRetentionMs,
-        minCleanableDirtyRatio,
-        minCompactionLagMs,
-        maxCompactionLagMs,
-        segmentBytes,
-        segmentIndexBytes,
-        indexIntervalBytes,
-        producerIdExpirationMs,
-        dedupeBufferBytes,
-        dedupeBufferLoadFactor,
-        RecordLimit.NONE.bytes());
-  }
+          0.9,
+          RecordLimit.NONE.bytes());
 
   /** As far as a pass depends on it. */
   public static CleanerConfig of(ReplicaConfig config) {

@@ -123,7 +123,8 @@ public final class CleanerReplay {
         keys.isFull(),
         cleanedTo,
         groups,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /**

@@ -27,26 +27,6 @@ public record LogState(
     segments = List.copyOf(segments);
   }
 
-  /** A log as it is on the disk. */
-  public LogState(
-      List<LogSegment> segments,
-      long logStartOffset,
-      long logEndOffset,
-      long lastStableOffset,
-      long highWatermark,
-      OptionalLong cleanerCheckpoint,
-      ProducerStates producers) {
-    this(
-        segments,
-        logStartOffset,
-        logEndOffset,
-        lastStableOffset,
-        highWatermark,
-        cleanerCheckpoint,
-        producers,
-        false);
-  }
-
   /** A roll begins an empty segment at the log end offset. */
   long activeBaseOffset() {
     return isPassSupposed ? logEndOffset : activeSegment().baseOffset();

@@ -72,7 +72,8 @@ public final class LogStateReader {
         lastStableOffset(replica, producers.firstOpen().map(ProducerStates.Open::firstOffset)),
         replica.logEndOffset(),
         replica.cleanedTo(),
-        producers);
+        producers,
+        false);
   }
 
   /**

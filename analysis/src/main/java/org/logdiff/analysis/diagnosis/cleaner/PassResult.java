@@ -31,18 +31,6 @@ public record PassResult(
     groups = List.copyOf(groups);
   }
 
-  /** A pass that has met no record that is too large. */
-  public PassResult(
-      CleaningRange range,
-      long keys,
-      long keysPerPass,
-      boolean isMapFull,
-      long cleanedTo,
-      List<Group> groups,
-      Optional<String> obstacle) {
-    this(range, keys, keysPerPass, isMapFull, cleanedTo, groups, obstacle, false);
-  }
-
   /**
    * Segments that were cleaned into one.
    *

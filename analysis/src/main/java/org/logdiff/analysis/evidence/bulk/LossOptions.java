@@ -46,20 +46,9 @@ public record LossOptions(
     KEY_DIGESTS
   }
 
-  /** Without postponed work. */
-  public LossOptions(
-      Supplier<Scratch> scratch,
-      boolean storesFindings,
-      List<Choice> choices,
-      int fewKeys,
-      boolean isFirstRead,
-      boolean checksEachKey) {
-    this(scratch, storesFindings, choices, fewKeys, isFirstRead, checksEachKey, Set.of());
-  }
-
   /** The library's: each listed key has its finding, in direct memory. */
   public static final LossOptions DEFAULT =
-      new LossOptions(MemoryScratch::new, true, List.of(), 32, false, false);
+      new LossOptions(MemoryScratch::new, true, List.of(), 32, false, false, Set.of());
 
   /**
    * @param redaction returns the fingerprint that a redacted report shows
@@ -119,7 +108,8 @@ public record LossOptions(
   }
 
   public LossOptions postponingNothing() {
-    return new LossOptions(scratch, storesFindings, choices, fewKeys, isFirstRead, checksEachKey);
+    return new LossOptions(
+        scratch, storesFindings, choices, fewKeys, isFirstRead, checksEachKey, Set.of());
   }
 
   public LossOptions forFirstRead() {

@@ -204,7 +204,8 @@ final class MetadataState {
                   before.isUnclean(),
                   List.of(),
                   before.directories(),
-                  before.partitionEpoch() + 1));
+                  before.partitionEpoch() + 1,
+                  List.of()));
         }
       }
     }

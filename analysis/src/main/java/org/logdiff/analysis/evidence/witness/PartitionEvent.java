@@ -36,32 +36,6 @@ public record PartitionEvent(
     lastKnownElr = List.copyOf(lastKnownElr);
   }
 
-  /** Without a last known leader. */
-  public PartitionEvent(
-      Kind kind,
-      RecordPoint at,
-      int leader,
-      int leaderEpoch,
-      List<Integer> replicas,
-      List<Integer> isr,
-      boolean isUnclean,
-      List<Integer> eligibleLeaderReplicas,
-      List<KafkaUuid> directories,
-      int partitionEpoch) {
-    this(
-        kind,
-        at,
-        leader,
-        leaderEpoch,
-        replicas,
-        isr,
-        isUnclean,
-        eligibleLeaderReplicas,
-        directories,
-        partitionEpoch,
-        List.of());
-  }
-
   /** What the record is. */
   public enum Kind {
     CREATED,

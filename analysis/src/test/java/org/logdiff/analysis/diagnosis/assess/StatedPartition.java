@@ -155,7 +155,8 @@ public final class StatedPartition {
   /** No given replica is known to be correct, and a fourth one was not given. */
   public StatedPartition undecided() {
     coverage =
-        new Coverage(4, 1, List.of(new Coverage.MissingReplica(4, true, false)), false, List.of());
+        new Coverage(
+            4, 1, List.of(new Coverage.MissingReplica(4, true, false)), false, List.of(), false);
     List.of("k1", "k2", "k3").forEach(replica -> withGap(replica, NotExamined.Cause.OTHER));
     return this;
   }

@@ -32,7 +32,8 @@ final class CheckedPaths {
   static CheckReport report(
       int threads, CheckLevel level, GivenConfig config, List<List<Path>> arguments) {
     return Checkup.run(
-        new CheckRequest(arguments, List.of(), List.of(), level, config, threads), Progress.NONE);
+        new CheckRequest(arguments, List.of(), List.of(), level, config, threads, false),
+        Progress.NONE);
   }
 
   /** All findings, and what leaves a verdict open, and failures: a line each. */

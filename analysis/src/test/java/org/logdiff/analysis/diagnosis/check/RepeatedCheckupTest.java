@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.check.core.CheckContext;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
 import org.logdiff.analysis.report.Finding;
@@ -133,7 +134,7 @@ class RepeatedCheckupTest {
     ReplicaSummary replica =
         new ReplicaSummary(
             "kafka1", Path.of("foo-0"), 1, 0L, 9L, null, 9L, null, 1, 1L, 0L, null, null);
-    return new CheckedPartition("foo-0", null, replica, findings, 0, List.of());
+    return new CheckedPartition("foo-0", null, replica, findings, 0, List.of(), Placement.UNKNOWN);
   }
 
   private static List<Long> offsets(CheckedPartition checked) {

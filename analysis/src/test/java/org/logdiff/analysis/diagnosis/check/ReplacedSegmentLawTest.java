@@ -167,7 +167,13 @@ class ReplacedSegmentLawTest {
   private static Result<CheckReport> check(Path logDir, Optional<Boolean> wasRunning) {
     CheckRequest request =
         new CheckRequest(
-            List.of(List.of(logDir)), List.of(), List.of(), CheckLevel.NORMAL, GivenConfig.NONE, 1);
+            List.of(List.of(logDir)),
+            List.of(),
+            List.of(),
+            CheckLevel.NORMAL,
+            GivenConfig.NONE,
+            1,
+            false);
     try (EvidenceView view = EvidenceView.shared().newRun()) {
       StatedBrokers.of(view).set(wasRunning);
       return Checkup.result(view, request, BrokerNames.STORED, Progress.NONE);

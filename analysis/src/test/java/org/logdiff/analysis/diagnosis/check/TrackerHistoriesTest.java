@@ -215,7 +215,8 @@ class TrackerHistoriesTest {
                     List.of(),
                     CheckLevel.NORMAL,
                     GivenConfig.NONE,
-                    1),
+                    1,
+                    false),
                 Progress.NONE));
     assertEquals(List.of("node-3 duplicate-partition-directory"), findings);
   }

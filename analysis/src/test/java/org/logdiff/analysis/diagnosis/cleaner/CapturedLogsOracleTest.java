@@ -42,7 +42,8 @@ class CapturedLogsOracleTest {
           4096,
           86_400_000L,
           4096L * CleanerConfig.BYTES_PER_SLOT,
-          0.9);
+          0.9,
+          RecordLimit.NONE.bytes());
 
   @ParameterizedTest
   @EnumSource

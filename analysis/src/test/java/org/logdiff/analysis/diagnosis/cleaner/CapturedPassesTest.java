@@ -47,7 +47,8 @@ class CapturedPassesTest {
           128,
           86_400_000L,
           8 << 20,
-          0.9);
+          0.9,
+          RecordLimit.NONE.bytes());
 
   @ParameterizedTest
   @CsvSource({

@@ -213,6 +213,7 @@ class ForecastOracleTest {
         4096,
         86_400_000L,
         4096L * CleanerConfig.BYTES_PER_SLOT,
-        0.9);
+        0.9,
+        RecordLimit.NONE.bytes());
   }
 }

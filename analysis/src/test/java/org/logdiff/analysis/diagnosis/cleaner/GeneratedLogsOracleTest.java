@@ -165,7 +165,8 @@ class GeneratedLogsOracleTest {
         pick(random, 0, 100, 4096),
         pick(random, 86_400_000L, 86_400_000L, 10L, 1500L),
         slots * (long) CleanerConfig.BYTES_PER_SLOT,
-        1.0);
+        1.0,
+        RecordLimit.NONE.bytes());
   }
 
   @SafeVarargs

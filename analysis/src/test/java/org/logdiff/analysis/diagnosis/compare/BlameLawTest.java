@@ -125,13 +125,13 @@ class BlameLawTest {
 
   private static List<PartitionReport> compare(List<Path> brokers) {
     return Comparison.run(
-            new ComparisonRequest(
-                brokers.stream().map(List::of).toList(),
-                List.of(PARTITION),
-                List.of(),
-                1,
-                64 << 20,
-                100),
+            ComparisonRequest.builder()
+                .brokers(brokers.stream().map(List::of).toList())
+                .partition(PARTITION)
+                .threads(1)
+                .memoryBytes(64 << 20)
+                .listedFindings(100)
+                .build(),
             Progress.NONE)
         .partitions();
   }

@@ -221,13 +221,13 @@ class DamagedReplicaTest {
   private PartitionReport partition() throws IOException {
     ComparisonReport report =
         Comparison.run(
-            new ComparisonRequest(
-                sample.brokers().stream().map(List::of).toList(),
-                List.of("foo-0"),
-                List.of(),
-                1,
-                1 << 20,
-                100),
+            ComparisonRequest.builder()
+                .brokers(sample.brokers().stream().map(List::of).toList())
+                .partition("foo-0")
+                .threads(1)
+                .memoryBytes(1 << 20)
+                .listedFindings(100)
+                .build(),
             Progress.NONE);
     assertEquals(List.of(), report.failures());
     return report.partitions().get(0);

@@ -84,7 +84,13 @@ class ClusterWitnessesTest {
     metadata.partition(0, 2).writeTo(logDir(1));
     holds(1, records);
     List<List<Path>> both = List.of(List.of(logDir(1)), List.of(logDir(2)));
-    ComparisonRequest request = new ComparisonRequest(both, List.of(), List.of(), 1, 1 << 26, 10);
+    ComparisonRequest request =
+        ComparisonRequest.builder()
+            .brokers(both)
+            .threads(1)
+            .memoryBytes(1 << 26)
+            .listedFindings(10)
+            .build();
     Predicate<NotExamined> namesIt =
         note -> note.leavesVerdictOpen() && note.why().contains("broker 1 holds foo-0");
     holds(2, records - 1);

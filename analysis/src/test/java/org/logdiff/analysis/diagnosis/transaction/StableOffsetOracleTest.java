@@ -188,8 +188,13 @@ class StableOffsetOracleTest {
   }
 
   private static ComparisonRequest request(List<Path> logDirs) {
-    return new ComparisonRequest(
-        logDirs.stream().map(List::of).toList(), List.of("foo-0"), List.of(), 1, 1 << 20, 100);
+    return ComparisonRequest.builder()
+        .brokers(logDirs.stream().map(List::of).toList())
+        .partition("foo-0")
+        .threads(1)
+        .memoryBytes(1 << 20)
+        .listedFindings(100)
+        .build();
   }
 
   private Path copy(ReplicaSource source) throws IOException {

@@ -74,13 +74,13 @@ class SmallFilesTest {
 
   private ComparisonReport compare() throws IOException {
     return Comparison.run(
-        new ComparisonRequest(
-            sample.brokers().stream().map(List::of).toList(),
-            List.of("foo-0"),
-            List.of(),
-            1,
-            1 << 20,
-            100),
+        ComparisonRequest.builder()
+            .brokers(sample.brokers().stream().map(List::of).toList())
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(1 << 20)
+            .listedFindings(100)
+            .build(),
         Progress.NONE);
   }
 

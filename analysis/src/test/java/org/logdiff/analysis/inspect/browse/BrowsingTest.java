@@ -223,7 +223,8 @@ class BrowsingTest {
             false,
             false,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         new InspectionListener() {
           @Override
           public void found(Item item) {

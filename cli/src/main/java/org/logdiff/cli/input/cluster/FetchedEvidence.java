@@ -386,13 +386,11 @@ public final class FetchedEvidence implements AutoCloseable {
 
   /** For a command that has no request for a comparison. */
   public static ComparisonRequest comparison(List<List<Path>> given, int threads) {
-    return new ComparisonRequest(
-            given,
-            List.of(),
-            List.of(),
-            threads,
-            new MemoryBudget().convert(MemoryBudget.AUTO),
-            ComparisonRequest.DEFAULT_LISTED_FINDINGS)
+    return ComparisonRequest.builder()
+        .brokers(given)
+        .threads(threads)
+        .memoryBytes(new MemoryBudget().convert(MemoryBudget.AUTO))
+        .build()
         .withItemized(false)
         .withLosses(ScratchFile.forLosses(false));
   }

@@ -71,14 +71,16 @@ public final class InspectedOffsets {
                 Long.MAX_VALUE,
                 false,
                 false,
-                true),
+                true,
+                List.of()),
             detail,
             Optional.empty(),
-            selection.key().isPresent(), // the keys of internal topics are matched as shown
+            selection.key().isPresent(),
             false,
             false,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         counter);
     return !counter.wantsMore();
   }

@@ -48,7 +48,8 @@ final class SchemaTopic implements InspectionListener {
             false,
             false,
             false,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         topic);
     topic.problems.stream()
         .findFirst()

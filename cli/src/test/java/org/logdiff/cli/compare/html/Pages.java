@@ -69,20 +69,19 @@ final class Pages {
   static ComparisonReport ofSample(String name, boolean withBytes) {
     Sample sample = Samples.named(name);
     return Comparison.run(
-        new ComparisonRequest(
-            List.of(
-                List.of(sample.broker("kafka1")),
-                List.of(sample.broker("kafka2")),
-                List.of(sample.broker("kafka3"))),
-            List.of("foo-0"),
-            List.of(),
-            1,
-            1 << 20,
-            100,
-            withBytes,
-            false,
-            true,
-            false),
+        ComparisonRequest.builder()
+            .brokers(
+                List.of(
+                    List.of(sample.broker("kafka1")),
+                    List.of(sample.broker("kafka2")),
+                    List.of(sample.broker("kafka3"))))
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(1 << 20)
+            .listedFindings(100)
+            .exhibitBytes(withBytes)
+            .outline(true)
+            .build(),
         Progress.NONE);
   }
 

@@ -61,7 +61,12 @@ class JsonSizeTest {
             "--value-bytes",
             "8"));
     ComparisonRequest request =
-        new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1);
+        ComparisonRequest.builder()
+            .brokers(List.of(List.of(cluster)))
+            .threads(1)
+            .memoryBytes(64 << 20)
+            .listedFindings(1)
+            .build();
     return Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE);
   }
 }

@@ -331,7 +331,8 @@ public final class IsrBounds {
         isUnclean,
         List.of(),
         List.of(),
-        state.partitionEpoch);
+        state.partitionEpoch,
+        List.of());
   }
 
   public List<PartitionEvent> proven() {

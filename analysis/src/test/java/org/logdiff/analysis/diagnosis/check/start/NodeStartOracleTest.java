@@ -54,6 +54,7 @@ class NodeStartOracleTest {
                         GivenConfig.of(List.of(), List.of(node.file())),
                         0,
                         release(version),
+                        false,
                         BrokerNames.STORED))
                 .replay();
         answers.add(report.answer());

@@ -103,7 +103,8 @@ class MetadataWordTest {
         false,
         List.of(),
         List.of(),
-        -1);
+        -1,
+        List.of());
   }
 
   private static ConfigSetting setting(long seconds, String value) {

@@ -39,6 +39,7 @@ class LeaderlessAbsenceTest {
         false,
         List.of(),
         List.of(),
-        -1);
+        -1,
+        List.of());
   }
 }

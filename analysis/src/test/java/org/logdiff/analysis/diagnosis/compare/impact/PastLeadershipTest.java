@@ -68,7 +68,8 @@ class PastLeadershipTest {
               false,
               List.of(),
               List.of(),
-              -1));
+              -1,
+              List.of()));
     }
     assertEquals(expected, PastLeadership.of(Optional.of(2), List.of(finding), events));
   }

@@ -112,17 +112,14 @@ class OutlineTest {
       directories.add(List.of(sample.broker(broker)));
     }
     return Comparison.run(
-            new ComparisonRequest(
-                directories,
-                List.of("foo-0"),
-                List.of(),
-                1,
-                1 << 20,
-                100,
-                false,
-                false,
-                outline,
-                false),
+            ComparisonRequest.builder()
+                .brokers(directories)
+                .partition("foo-0")
+                .threads(1)
+                .memoryBytes(1 << 20)
+                .listedFindings(100)
+                .outline(outline)
+                .build(),
             Progress.NONE)
         .partitions()
         .get(0);

@@ -129,13 +129,13 @@ class PartitionReadersTest {
     Commits readers =
         new Commits(
             Comparison.run(
-                    new ComparisonRequest(
-                        sample.brokers().stream().map(List::of).toList(),
-                        List.of("foo-0"),
-                        List.of(),
-                        1,
-                        1 << 24,
-                        100),
+                    ComparisonRequest.builder()
+                        .brokers(sample.brokers().stream().map(List::of).toList())
+                        .partition("foo-0")
+                        .threads(1)
+                        .memoryBytes(1 << 24)
+                        .listedFindings(100)
+                        .build(),
                     Progress.NONE)
                 .partitions()
                 .get(0),

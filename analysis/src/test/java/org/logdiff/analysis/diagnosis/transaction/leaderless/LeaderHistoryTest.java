@@ -48,7 +48,8 @@ class LeaderHistoryTest {
             false,
             List.of(),
             List.of(),
-            -1);
+            -1,
+            List.of());
     LeaderHistory history =
         new LeaderHistory(
             List.of(created, state(3000, -1, List.of(), List.of(1))),
@@ -99,6 +100,7 @@ class LeaderHistoryTest {
         false,
         elr,
         List.of(),
-        -1);
+        -1,
+        List.of());
   }
 }

@@ -142,7 +142,14 @@ public final class MisjudgedTransactions {
       List<String> topics = partitions.isEmpty() ? List.of("foo") : List.of();
       return Comparison.result(
           EvidenceView.shared().newRun(),
-          new ComparisonRequest(directories, partitions, topics, 1, 1 << 20, 100),
+          ComparisonRequest.builder()
+              .brokers(directories)
+              .partitions(partitions)
+              .topics(topics)
+              .threads(1)
+              .memoryBytes(1 << 20)
+              .listedFindings(100)
+              .build(),
           Progress.NONE);
     }
     SurveyRequest request =

@@ -489,7 +489,13 @@ public final class TransactionLife {
     Result<ComparisonReport> result =
         Comparison.result(
             EvidenceView.shared().newRun(),
-            new ComparisonRequest(directories, List.of(), List.of("foo"), 1, 64L << 20, 100),
+            ComparisonRequest.builder()
+                .brokers(directories)
+                .topic("foo")
+                .threads(1)
+                .memoryBytes(64L << 20)
+                .listedFindings(100)
+                .build(),
             Progress.NONE);
     for (PartitionReport partition : result.report().partitions()) {
       List<View> views = viewsOf(partition.partition(), seen);

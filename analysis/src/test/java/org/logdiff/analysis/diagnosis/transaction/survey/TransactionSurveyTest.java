@@ -120,8 +120,13 @@ class TransactionSurveyTest {
 
   private ComparisonReport compare(WrittenBroker broker) throws IOException {
     return Comparison.run(
-        new ComparisonRequest(
-            write(broker, broker), List.of("foo-0"), List.of(), 1, 64L << 20, 100),
+        ComparisonRequest.builder()
+            .brokers(write(broker, broker))
+            .partition("foo-0")
+            .threads(1)
+            .memoryBytes(64L << 20)
+            .listedFindings(100)
+            .build(),
         Progress.NONE);
   }
 
@@ -768,8 +773,13 @@ class TransactionSurveyTest {
               .data(2, 31);
       ComparisonReport comparison =
           Comparison.run(
-              new ComparisonRequest(
-                  write(broker, broker), List.of(), List.of("foo"), 1, 64L << 20, 100),
+              ComparisonRequest.builder()
+                  .brokers(write(broker, broker))
+                  .topic("foo")
+                  .threads(1)
+                  .memoryBytes(64L << 20)
+                  .listedFindings(100)
+                  .build(),
               Progress.NONE);
       for (Plan plan :
           List.of(

@@ -41,8 +41,12 @@ class IntakeTest {
 
   private static ComparisonReport compare(Path... directories) {
     return Comparison.run(
-        new ComparisonRequest(
-            Stream.of(directories).map(List::of).toList(), List.of(), List.of(), 1, 1 << 20, 100),
+        ComparisonRequest.builder()
+            .brokers(Stream.of(directories).map(List::of).toList())
+            .threads(1)
+            .memoryBytes(1 << 20)
+            .listedFindings(100)
+            .build(),
         Progress.NONE);
   }
 

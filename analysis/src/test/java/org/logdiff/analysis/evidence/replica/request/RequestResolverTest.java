@@ -45,7 +45,14 @@ class RequestResolverTest {
 
   private static ComparisonRequest request(
       List<List<Path>> directories, List<String> partitions, List<String> globs) {
-    return new ComparisonRequest(directories, partitions, globs, 1, 1 << 20, 100);
+    return ComparisonRequest.builder()
+        .brokers(directories)
+        .partitions(partitions)
+        .topics(globs)
+        .threads(1)
+        .memoryBytes(1 << 20)
+        .listedFindings(100)
+        .build();
   }
 
   private static List<List<Path>> each(Path... directories) {
