@@ -218,6 +218,9 @@ public final class ComparisonSummary {
     FollowerLines.advice(causes.findings()).map(Paragraph::new).ifPresent(paragraphs::add);
     ReaderLines.inShort(unwell, causes.room()).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
+    // A file that shows the reason of a loss can spare the question about the keys.
+    boolean mayAvoidQuestion =
+        causes.losses().stream().anyMatch(loss -> loss.assessment().silence().exists());
     Stream.of(
             elections.offlinePartitions(causes.room()),
             quorum().filter(any -> !causes.room().isTight()),
@@ -225,7 +228,9 @@ public final class ComparisonSummary {
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
             MoreEvidence.about(
-                hasPast || (causes.account().isEmpty() && !causes.room().isTight())
+                hasPast
+                        || (causes.account().isEmpty()
+                            && (mayAvoidQuestion || !causes.room().isTight()))
                     ? causes.losses()
                     : List.of(),
                 hasPast),
