@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.jline.utils.Levenshtein;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.NearestNames;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.console.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -129,7 +129,7 @@ final class UnknownOption {
 
   private static Optional<String> nearest(String name, List<String> options) {
     String word = name.replaceFirst("^-+", "").toLowerCase(Locale.ROOT);
-    ToIntFunction<String> edits = option -> Levenshtein.distance(option.substring(2), word);
+    ToIntFunction<String> edits = option -> NearestNames.distance(option.substring(2), word);
     return options.stream()
         .filter(option -> option.startsWith("--") && word.length() > 2)
         .filter(

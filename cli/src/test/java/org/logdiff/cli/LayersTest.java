@@ -51,8 +51,7 @@ class LayersTest {
           Map.entry("report.ExhibitContent", "evidence"),
           Map.entry("report.NotExamined", "evidence"),
           Map.entry("report.OffsetRange", "evidence"),
-          Map.entry("report.ReplicaSummary", "evidence"),
-          Map.entry("report.Words", "evidence"));
+          Map.entry("report.ReplicaSummary", "evidence"));
 
   /** As the table in the {@code package-info.java} of {@code compare} has them. */
   private static final List<String> STAGES =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.samples.Samples;
 

@@ -39,7 +39,7 @@ class SmallHeapIT {
   void thousandsOfLostMarkersHaveTheSameAnswerInAnyHeap() throws Exception {
     generate(
         "--shape lost-aborts --records 20000 --producers 4000 --records-per-batch 5 --value-bytes 8");
-    assertSameInAnyHeap("(20000 keys)");
+    assertSameInAnyHeap("(20,000 keys)");
   }
 
   @Test

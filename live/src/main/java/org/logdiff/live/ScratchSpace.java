@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.format.TopicPartition;
 
 /** Counts what a fetch has on disk, and keeps that within a share of the disk's free space. */

@@ -49,6 +49,7 @@ import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -316,8 +317,7 @@ public final class Checkup {
         : Optional.of(
             new NotExamined(
                 broker.name(),
-                absent.size()
-                    + (absent.size() == 1 ? " partition" : " partitions")
+                Figures.count(absent.size(), "partition")
                     + " that the metadata assigns to this broker",
                 "not in the given log dirs. If these are all of them, run logdiff start before you start the broker",
                 false));

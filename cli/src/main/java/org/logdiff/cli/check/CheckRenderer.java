@@ -8,6 +8,7 @@ import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -74,7 +75,7 @@ public final class CheckRenderer {
     if (unlisted > 0) {
       paragraphs.add(
           new Paragraph(
-              Phrases.count(unlisted, "more finding is", "more findings are") + " not listed."));
+              Figures.count(unlisted, "more finding is", "more findings are") + " not listed."));
     }
     String tally =
         Phrases.tally(all.stream().filter(each -> each.severity() != Severity.INFO).toList());
@@ -93,7 +94,7 @@ public final class CheckRenderer {
             + causes.consequence(),
         List.of(
             "Checked "
-                + Phrases.count(report.partitions().size(), "replica", "replicas")
+                + Figures.count(report.partitions().size(), "replica")
                 + " ("
                 + depth(report.level())
                 + "), without comparing brokers."),
@@ -153,7 +154,7 @@ public final class CheckRenderer {
       page.blank();
       page.paragraph(
           0,
-          Phrases.count(partition.findingsNotListed(), "more finding is", "more findings are")
+          Figures.count(partition.findingsNotListed(), "more finding is", "more findings are")
               + " not listed.");
     }
     new NotExaminedSection(page).render(partition.notExamined());
@@ -177,9 +178,9 @@ public final class CheckRenderer {
                 + (replica.logEndOffset() - 1)
             : "empty")
         + ", "
-        + Phrases.count(replica.segments(), "segment", "segments")
+        + Figures.count(replica.segments(), "segment")
         + ", "
-        + Phrases.count(replica.bytes(), "byte", "bytes");
+        + Figures.count(replica.bytes(), "byte");
   }
 
   private static Style style(List<Finding> findings) {
@@ -196,7 +197,7 @@ public final class CheckRenderer {
     page.heading(
         0,
         all.isEmpty() ? Style.GOOD : style(all),
-        Phrases.count(report.partitions().size(), "replica", "replicas")
+        Figures.count(report.partitions().size(), "replica")
             + " checked, "
             + depth(report.level())
             + ": "

@@ -7,6 +7,7 @@ import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
 import org.logdiff.analysis.diagnosis.cleaner.KeptFor;
 import org.logdiff.analysis.diagnosis.cleaner.ListedBatch;
 import org.logdiff.analysis.diagnosis.cleaner.PassListener.BatchDecision;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -39,7 +40,7 @@ final class CleaningDecisions {
     if (report.notListed() > 0) {
       page.paragraph(
           INDENT,
-          Phrases.count(report.notListed(), "more record is", "more records are")
+          Figures.count(report.notListed(), "more record is", "more records are")
               + " not listed: raise --limit.");
     }
   }

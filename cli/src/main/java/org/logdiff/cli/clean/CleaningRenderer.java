@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.cleaner.BatchFate;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningRange;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
@@ -17,15 +16,16 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Symptom;
-import org.logdiff.cli.output.text.Times;
 
 /** What the cleaner would do, for people. */
 public final class CleaningRenderer {
@@ -136,7 +136,7 @@ public final class CleaningRenderer {
     }
     return first.isPass()
         ? "the next cleaner pass would remove "
-            + Phrases.count(sum(first, SegmentTotals::removedRecords), "record", "records")
+            + Figures.count(sum(first, SegmentTotals::removedRecords), "record")
         : isBlocked(report) ? "compaction is blocked" : "the cleaner would not compact it now";
   }
 
@@ -176,11 +176,11 @@ public final class CleaningRenderer {
             + ", log end offset "
             + replica.logEndOffset()
             + ", "
-            + Phrases.count(replica.segments(), "segment", "segments")
+            + Figures.count(replica.segments(), "segment")
             + ", "
-            + Phrases.count(replica.bytes(), "byte", "bytes")
+            + Figures.count(replica.bytes(), "byte")
             + ", "
-            + Phrases.count(replica.activeProducers(), "active producer", "active producers"));
+            + Figures.count(replica.activeProducers(), "active producer"));
     for (ConfigValue value : report.config()) {
       if (value.origin() != ConfigOrigin.DEFAULT) {
         page.paragraph(
@@ -239,7 +239,7 @@ public final class CleaningRenderer {
         INDENT,
         "The pass removes %s and keeps %d: %d bytes become %d. The cleaner checkpoint moves to offset %d."
                 .formatted(
-                    Phrases.count(sum(pass, SegmentTotals::removedRecords), "record", "records"),
+                    Figures.count(sum(pass, SegmentTotals::removedRecords), "record"),
                     sum(pass, SegmentTotals::keptRecords),
                     sum(pass, SegmentTotals::sizeBytes),
                     pass.groups().stream().mapToLong(group -> group.after().sizeBytes()).sum(),
@@ -253,7 +253,7 @@ public final class CleaningRenderer {
           "The offset map holds "
               + pass.keys()
               + " of at most "
-              + Phrases.count(pass.keysPerPass(), "key", "keys")
+              + Figures.count(pass.keysPerPass(), "key")
               + (pass.isMapFull() ? ". It is full, so the pass ends early." : "."));
     }
     if (detail == TextLength.VERBOSE) {
@@ -344,7 +344,7 @@ public final class CleaningRenderer {
   }
 
   private static String counts(SegmentTotals segment) {
-    return Phrases.count(segment.batchCount(), "batch", "batches")
+    return Figures.count(segment.batchCount(), "batch", "batches")
         + ": "
         + segment.of(BatchFate.UNCHANGED)
         + " unchanged, "
@@ -360,9 +360,7 @@ public final class CleaningRenderer {
         + " removed"
         + (segment.horizonsSet() == 0
             ? ""
-            : "; "
-                + Phrases.count(segment.horizonsSet(), "delete horizon", "delete horizons")
-                + " set");
+            : "; " + Figures.count(segment.horizonsSet(), "delete horizon") + " set");
   }
 
   static ConfigValue policy(CleaningReport report) {

@@ -9,9 +9,9 @@ import org.logdiff.analysis.diagnosis.cleaner.KeptFor;
 import org.logdiff.analysis.diagnosis.cleaner.ListedBatch;
 import org.logdiff.analysis.diagnosis.cleaner.PassListener.BatchDecision;
 import org.logdiff.analysis.diagnosis.cleaner.RecordCase;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Times;
 
 /** Why an offset is still there, or is gone, in words. */
 public final class ExplanationSection {

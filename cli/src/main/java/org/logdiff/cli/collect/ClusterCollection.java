@@ -18,7 +18,8 @@ import org.logdiff.analysis.command.collect.ArchiveSink;
 import org.logdiff.analysis.command.collect.CollectRequest;
 import org.logdiff.analysis.command.collect.SlimCollector;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.EarlyNotices;
@@ -26,7 +27,6 @@ import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.live.ClusterFetch;
@@ -222,14 +222,13 @@ public final class ClusterCollection {
                             unread.merge("broker " + node + " " + why, 1, Integer::sum)));
     unread.forEach(
         (why, count) ->
-            console.complain(
-                Phrases.count(count, "replica", "replicas") + " not collected: " + why));
+            console.complain(Figures.count(count, "replica") + " not collected: " + why));
     long replicas = fetch.replicasRead();
     console.advise(
         (isWhole ? "Whole copies of " : "Slim copies of ")
-            + Phrases.count(replicas, "replica", "replicas")
+            + Figures.count(replicas, "replica")
             + " of "
-            + Phrases.count(fetch.partitions().size(), "partition", "partitions")
+            + Figures.count(fetch.partitions().size(), "partition")
             + " are in "
             + target
             + (isWhole

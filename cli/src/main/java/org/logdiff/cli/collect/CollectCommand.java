@@ -10,6 +10,7 @@ import org.logdiff.analysis.command.collect.CollectReport;
 import org.logdiff.analysis.command.collect.CollectRequest;
 import org.logdiff.analysis.command.collect.SlimCollector;
 import org.logdiff.analysis.evidence.replica.Unreadable;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -24,7 +25,6 @@ import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.output.key.Salt;
-import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -212,9 +212,11 @@ public final class CollectCommand extends ConsoleCommand {
     report.failures().forEach(console::complain);
     console.advise(
         "Slim copy of "
-            + Phrases.count(report.partitions(), "partition", "partitions")
+            + Figures.count(report.partitions(), "partition")
             + " and the internal topics: "
-            + "%,d bytes, for %,d bytes".formatted(archiveBytes, report.originalBytes())
+            + Figures.count(archiveBytes, "byte")
+            + ", for "
+            + Figures.count(report.originalBytes(), "byte")
             + " of logs. It is not a backup.");
     if (report.verbatimBytes() > 0) {
       console.advise(
@@ -225,7 +227,7 @@ public final class CollectCommand extends ConsoleCommand {
     if (report.errors() > 0) {
       console.advise(
           "The files have "
-              + Phrases.count(report.errors(), "error", "errors")
+              + Figures.count(report.errors(), "error")
               + ": run logdiff check on the archive.");
     }
   }

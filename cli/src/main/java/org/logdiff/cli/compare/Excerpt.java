@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Exhibit;
@@ -100,9 +101,9 @@ public final class Excerpt {
         leftOut.stream().mapToLong(partition -> FurtherKeys.count(partition.findings())).sum();
     return new NotExamined(
         null,
-        Phrases.count(leftOut.size(), "other partition", "other partitions")
+        Figures.count(leftOut.size(), "other partition")
             + " with "
-            + Phrases.count(findings, "finding", "findings"),
+            + Figures.count(findings, "finding"),
         "this report has only chosen findings. The verdict over all partitions is "
             + Phrases.name(whole)
             + ", and the plan covers all of them",

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
@@ -19,7 +20,6 @@ import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.output.decode.RecordDecoder;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.step.DecisionTable;
 import picocli.CommandLine.Option;
 
@@ -165,11 +165,7 @@ public final class PageOptions {
                     : "not everything could be compared"));
       } else {
         confirm.accept(
-            "Saved "
-                + Phrases.count(saved[0], "key", "keys")
-                + " in "
-                + disputedKeys
-                + doubt(result));
+            "Saved " + Figures.count(saved[0], "key") + " in " + disputedKeys + doubt(result));
       }
     }
     gaps.forEach(gap -> console.complain("--disputed-keys: the list may be incomplete: " + gap));
@@ -205,7 +201,7 @@ public final class PageOptions {
     return unknown == 0
         ? ""
         : ". The correct replica is unknown in "
-            + Phrases.count(unknown, "partition.", "partitions.");
+            + Figures.count(unknown, "partition.", "partitions.");
   }
 
   /** Whether a file that is wanted is made from a partition's replicas, and not from its report. */

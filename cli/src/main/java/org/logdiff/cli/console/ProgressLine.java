@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +15,7 @@ import me.tongfei.progressbar.ProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBarStyle;
 import me.tongfei.progressbar.ProgressState;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.PartitionReport;
 
 /**
@@ -126,10 +126,10 @@ public final class ProgressLine implements Progress, AutoCloseable {
     }
   }
 
-  /** As in {@code foo-0: finding the causes, 1,200 of 18,420 keys}. */
+  /** As in {@code foo-0: finding the causes, 1200 of 18,420 keys}. */
   public static String inWords(String step, long done, long total, String unit) {
-    return String.format(
-        Locale.ROOT, "%s, %,d of %,d %s", step, Math.min(done, total), total, unit);
+    return "%s, %s of %s %s"
+        .formatted(step, Figures.number(Math.min(done, total)), Figures.number(total), unit);
   }
 
   /**

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.OutputArguments;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /**
  * Decides how a hint is spelled in the shell. All sentences and commands are written for the

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.analysis.advice.repair.Digests;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /**
  * One way to read a list by the fields of a structured key, and how many undisputed keys it finds.

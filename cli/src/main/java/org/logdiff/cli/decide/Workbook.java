@@ -23,8 +23,8 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.input.unpack.UnpackedSize;
-import org.logdiff.cli.output.text.Phrases;
 
 /** Reads an .xlsx file. A formula counts with the result that the spreadsheet has stored. */
 final class Workbook {
@@ -105,8 +105,7 @@ final class Workbook {
     } else if (lists.get(0).hiddenRows() > 0) {
       throw new BadInput(
           "%s has %s, as a filter leaves them. Do the hidden keys exist today? If they do, show all rows and save the file again. If they do not, copy the visible rows into a new workbook."
-              .formatted(
-                  file, Phrases.count(lists.get(0).hiddenRows(), "hidden row", "hidden rows")));
+              .formatted(file, Figures.count(lists.get(0).hiddenRows(), "hidden row")));
     }
     return lists.get(0);
   }

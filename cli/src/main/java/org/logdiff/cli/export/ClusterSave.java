@@ -10,7 +10,7 @@ import org.logdiff.analysis.command.export.SavedTransaction;
 import org.logdiff.analysis.command.export.TransactionSave;
 import org.logdiff.analysis.command.export.WantedTransactions;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;

@@ -14,12 +14,12 @@ import org.logdiff.analysis.command.export.ExportReport;
 import org.logdiff.analysis.command.export.TopicExport;
 import org.logdiff.analysis.command.export.TopicExportReport;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
 import org.logdiff.cli.output.text.RescueLines;
 
@@ -56,7 +56,7 @@ public final class ExportRenderer {
             .formatted(
                 Words.some(topics, 3),
                 records(report.records()),
-                Phrases.count(all.size(), "partition", "partitions"),
+                Figures.count(all.size(), "partition"),
                 all.get(0).isolation().id(),
                 report.isComplete() ? "" : " INCOMPLETE."));
     absent(report.absentPartitions());
@@ -141,7 +141,7 @@ public final class ExportRenderer {
         "Left out as aborted: " + records(report.abortedRecords()) + ".");
     lines.say(
         report.deletedKeys() > 0,
-        "Left out as deleted: " + Phrases.count(report.deletedKeys(), "key.", "keys."));
+        "Left out as deleted: " + Figures.count(report.deletedKeys(), "key.", "keys."));
     lines.say(
         report.keylessRecords() > 0,
         "Left out for having no key: " + records(report.keylessRecords()) + ".");

@@ -3,8 +3,8 @@ package org.logdiff.cli.export;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.command.export.SaveReport;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** Says what a save has written, and all that it has left out. */
 final class SaveRenderer {
@@ -43,6 +43,6 @@ final class SaveRenderer {
   }
 
   private static String records(long count) {
-    return Phrases.count(count, "record", "records");
+    return Figures.count(count, "record");
   }
 }

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -25,7 +26,6 @@ import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.ReadingOptions;
-import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
@@ -183,7 +183,7 @@ public final class FleetCommand extends ConsoleCommand {
     List<Bundle> left = results.notDone(own);
     console.advise(
         (shard == null ? "" : "Shard " + shard + ": ")
-            + Phrases.count(left.size(), "group", "groups")
+            + Figures.count(left.size(), "group")
             + " of partitions to compare, "
             + (own.size() - left.size())
             + " done already.");

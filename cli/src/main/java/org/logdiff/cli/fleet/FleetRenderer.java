@@ -5,15 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** The summary of a fleet, for people. */
 public final class FleetRenderer {
@@ -49,7 +50,7 @@ public final class FleetRenderer {
                 ? "no new errors"
                 : Phrases.name(summary.verdict()))
             + ". "
-            + Phrases.count(summary.clusters(), "cluster", "clusters")
+            + Figures.count(summary.clusters(), "cluster")
             + "; partitions: "
             + counts(summary.verdicts())
             + ".");
@@ -72,13 +73,13 @@ public final class FleetRenderer {
                     broker.name()
                         + ": "
                         + (broker.probableErrors() == broker.errors() ? "probably " : "")
-                        + Phrases.count(broker.errors(), "error", "errors")
+                        + Figures.count(broker.errors(), "error")
                         + (broker.probableErrors() == 0
                                 || broker.probableErrors() == broker.errors()
                             ? ""
                             : " (" + broker.probableErrors() + " not proven)")
                         + " in "
-                        + Phrases.count(broker.partitions(), "partition", "partitions")
+                        + Figures.count(broker.partitions(), "partition")
                         + (broker.sinceMs() == Long.MAX_VALUE
                             ? ""
                             : ", since " + Times.readable(broker.sinceMs())))

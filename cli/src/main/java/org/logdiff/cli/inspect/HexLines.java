@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.FieldBytes;
 
 /** Bytes in hexadecimal, each line with its position and the field that it belongs to. */
@@ -40,7 +40,7 @@ final class HexLines {
       if (isHidden) {
         row(
             field.position(),
-            "(" + Phrases.count(field.bytes().length(), "byte", "bytes") + ")",
+            "(" + Figures.count(field.bytes().length(), "byte") + ")",
             field.name());
       } else {
         shown(field);

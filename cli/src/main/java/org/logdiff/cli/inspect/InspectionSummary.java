@@ -6,7 +6,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.browse.LogSummaries;
@@ -15,7 +17,6 @@ import org.logdiff.analysis.inspect.browse.LogSummaries.Summary;
 import org.logdiff.analysis.inspect.browse.LogTotals;
 import org.logdiff.analysis.inspect.browse.LogTotals.Count;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.ItemRenderer;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -23,7 +24,6 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** An inspection as a summary of each segment, partition or topic. */
 public final class InspectionSummary implements ItemRenderer {
@@ -97,9 +97,9 @@ public final class InspectionSummary implements ItemRenderer {
                 + Times.of(totals.timestamps().getMax()));
     fact(
         "records",
-        Figures.count(totals.records(), "record", "records")
+        Figures.count(totals.records(), "record")
             + ", including "
-            + Figures.count(totals.tombstones(), "tombstone", "tombstones")
+            + Figures.count(totals.tombstones(), "tombstone")
             + some(totals, Count.OTHER_CONTROL_RECORDS, "control record", "control records"));
     unserved(summary);
     fact(
@@ -125,7 +125,7 @@ public final class InspectionSummary implements ItemRenderer {
           "size",
           Figures.bytes(totals.batchBytes().getSum())
               + " in "
-              + Figures.count(totals.of(Count.SEGMENTS), "segment", "segments")
+              + Figures.count(totals.of(Count.SEGMENTS), "segment")
               + "; the largest batch has "
               + Figures.bytes(totals.batchBytes().getMax()));
       fact(
@@ -168,7 +168,7 @@ public final class InspectionSummary implements ItemRenderer {
                                   + kind.getValue())
                       .toList())
               + ", which leaves "
-              + Figures.count(rest, "record", "records"));
+              + Figures.count(rest, "record"));
     }
   }
 

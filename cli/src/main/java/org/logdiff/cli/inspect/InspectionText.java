@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.inspect.FileKind;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes;
@@ -14,7 +16,6 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.output.text.Wrapping;
 import org.logdiff.format.Damage;
 import org.logdiff.format.FieldBytes;
@@ -109,7 +110,7 @@ public final class InspectionText implements ItemRenderer {
       page.paragraph(
           0,
           "("
-              + Phrases.count(
+              + Figures.count(
                   unnamedFiles, "index or snapshot file is", "index and snapshot files are")
               + " not shown without --all-files)");
       unnamedFiles = 0;
@@ -151,10 +152,7 @@ public final class InspectionText implements ItemRenderer {
       endFile();
       listed(
           found.partition(),
-          Phrases.count(found.segments(), "segment", "segments")
-              + ", "
-              + found.sizeBytes()
-              + " bytes");
+          Figures.count(found.segments(), "segment") + ", " + found.sizeBytes() + " bytes");
     } else {
       return false;
     }
@@ -216,7 +214,7 @@ public final class InspectionText implements ItemRenderer {
   }
 
   private static String size(String what, long bytes) {
-    return what + ", " + Phrases.count(bytes, "byte", "bytes");
+    return what + ", " + Figures.count(bytes, "byte");
   }
 
   private void damaged(Damage damage) throws IOException {
@@ -226,7 +224,7 @@ public final class InspectionText implements ItemRenderer {
                 "! damaged: "
                     + Phrases.name(damage.kind())
                     + ", "
-                    + Phrases.count(damage.length(), "byte", "bytes")
+                    + Figures.count(damage.length(), "byte")
                     + " at position "
                     + damage.position()
                     + "; "
@@ -287,7 +285,7 @@ public final class InspectionText implements ItemRenderer {
           + ", crc "
           + found.crc()
           + ", "
-          + Phrases.count(found.producers(), "producer", "producers")
+          + Figures.count(found.producers(), "producer")
           + (found.offset().isPresent() ? ", at offset " + found.offset().getAsLong() : "");
     } else if (item instanceof Item.Producer found) {
       return producer(found.entry());

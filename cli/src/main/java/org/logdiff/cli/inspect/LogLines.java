@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.ControlRecord;
@@ -62,12 +63,11 @@ final class LogLines {
   private static List<String> place(Item.Batch item, RecordBatchHeader header) {
     List<String> facts = new ArrayList<>();
     if (item.gapBefore() > 0) {
-      facts.add("after a gap of " + Phrases.count(item.gapBefore(), "offset", "offsets"));
+      facts.add("after a gap of " + Figures.count(item.gapBefore(), "offset"));
     }
-    facts.add(
-        header.isEmpty() ? "empty" : Phrases.count(header.recordsCount(), "record", "records"));
+    facts.add(header.isEmpty() ? "empty" : Figures.count(header.recordsCount(), "record"));
     facts.add("position " + item.position());
-    facts.add(Phrases.count(header.sizeBytes(), "byte", "bytes"));
+    facts.add(Figures.count(header.sizeBytes(), "byte"));
     facts.add("crc " + header.crc());
     if (item.isOversized()) {
       facts.add("too large to be decoded");
@@ -152,7 +152,7 @@ final class LogLines {
       if (!style.showsValues()) {
         item.record()
             .value()
-            .ifPresent(v -> summary.add("value " + Phrases.count(v.length(), "byte", "bytes")));
+            .ifPresent(v -> summary.add("value " + Figures.count(v.length(), "byte")));
       }
     }
     if (item.record().attributes() != 0 && !item.batch().isLegacy()) {
@@ -162,7 +162,7 @@ final class LogLines {
       summary.add("sequence " + item.record().sequence());
     }
     if (!style.showsValues() && !item.record().headers().isEmpty()) {
-      summary.add(Phrases.count(item.record().headers().size(), "header", "headers"));
+      summary.add(Figures.count(item.record().headers().size(), "header"));
     }
     item.explained()
         .ifPresent(explained -> explain(explained, item.kind() == RecordKind.MARKER, summary));

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.evidence.replica.key.DecodedKey;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.output.key.KeyDigest;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordHeader;
@@ -76,7 +76,7 @@ public final class RecordCells {
               .map(bytes::decoded)
               .orElseGet(() -> bytes.shown(record.value().get(), style.decoder().value(item))));
     } else {
-      text.append(Phrases.count(record.value().get().length(), "byte", "bytes"));
+      text.append(Figures.count(record.value().get().length(), "byte"));
     }
     for (RecordHeader header : style.showsValues() ? record.headers() : List.<RecordHeader>of()) {
       text.append(GAP)

@@ -10,10 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.console.TextLength;
@@ -29,7 +31,6 @@ import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 
@@ -155,7 +156,7 @@ public final class KeyHistoryRenderer {
       page.paragraph(
           2,
           "Only the last "
-              + Phrases.count(offsets.size(), "offset is", "offsets are")
+              + Figures.count(offsets.size(), "offset is", "offsets are")
               + " shown: see --limit.");
     }
     if (rows.stream().skip(1).flatMap(List::stream).anyMatch(cell -> cell.endsWith("*"))) {

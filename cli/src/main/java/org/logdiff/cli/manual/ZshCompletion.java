@@ -2,6 +2,7 @@ package org.logdiff.cli.manual;
 
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -29,7 +30,7 @@ final class ZshCompletion {
             (name, command) ->
                 script
                     .append("    ")
-                    .append(quoted(name + ":" + summary(command.getCommandSpec())))
+                    .append(PosixShell.quoted(name + ":" + summary(command.getCommandSpec())))
                     .append('\n'));
     script.append("  )\n");
     script.append("  case ${words[2]} in\n");
@@ -53,11 +54,15 @@ final class ZshCompletion {
     script.append(indent).append("_arguments -S");
     for (OptionSpec option : command.options()) {
       for (String name : option.names()) {
-        script.append(" \\\n").append(indent).append("  ").append(quoted(option(option, name)));
+        script
+            .append(" \\\n")
+            .append(indent)
+            .append("  ")
+            .append(PosixShell.quoted(option(option, name)));
       }
     }
     for (PositionalParamSpec parameter : command.positionalParameters()) {
-      script.append(" \\\n").append(indent).append("  ").append(quoted(rest(parameter)));
+      script.append(" \\\n").append(indent).append("  ").append(PosixShell.quoted(rest(parameter)));
     }
     script.append('\n');
   }
@@ -97,9 +102,5 @@ final class ZshCompletion {
 
   private static String escaped(String text) {
     return text.replace("%n", " ").replaceAll("([\\[\\]:\\\\])", "\\\\$1");
-  }
-
-  private static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -14,6 +14,7 @@ import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
@@ -106,7 +107,7 @@ public final class KnownInReport {
       all.add(
           new NotExamined(
               null,
-              leftOut + (leftOut == 1 ? " finding" : " findings"),
+              Figures.count(leftOut, "finding"),
               "left out by --known",
               false,
               true,

@@ -3,7 +3,7 @@ package org.logdiff.cli.option;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.jline.utils.Levenshtein;
+import org.logdiff.analysis.evidence.words.NearestNames;
 
 /** Finds the word of a list that somebody has meant. */
 public final class NearMiss {
@@ -34,7 +34,7 @@ public final class NearMiss {
                 word ->
                     word.startsWith(plain)
                         || (plain.startsWith(word) && plain.length() <= word.length() + 3)
-                        || Levenshtein.distance(word, plain) <= (word.length() > 6 ? 2 : 1))
+                        || NearestNames.distance(word, plain) <= (word.length() > 6 ? 2 : 1))
             .toList();
     return words.contains(plain)
         ? Optional.of(plain)

@@ -8,15 +8,16 @@ import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.RememberedText;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.ReportedTransactions.Transaction;
 import org.logdiff.live.state.OutageForecast;
@@ -79,15 +80,13 @@ final class ForecastRenderer {
 
   private static String verdict(OutageForecast forecast, List<OutageWords> outages) {
     Optional<OutageWords> first = outages.stream().findFirst();
-    String all =
-        Phrases.count(
-            forecast.compactedPartitions(), "compacted partition", "compacted partitions");
+    String all = Figures.count(forecast.compactedPartitions(), "compacted partition");
     if (first.isPresent() && first.get().stage().answer() == Answer.AT_RISK) {
       return "AT RISK: " + first.get().warning(forecast.observation().atMs());
     }
     if (!forecast.stuck().isEmpty()) {
       return "AT RISK: "
-          + Phrases.count(forecast.stuck().size(), "transaction is", "transactions are")
+          + Figures.count(forecast.stuck().size(), "transaction is", "transactions are")
           + " stuck: open on one replica, and ended on another.";
     }
     if (!forecast.errors().isEmpty()) {
@@ -197,8 +196,7 @@ final class ForecastRenderer {
     }
     if (forecast.known() > 0) {
       page.blank();
-      page.paragraph(
-          2, "--known leaves out " + Phrases.count(forecast.known(), "finding", "findings") + ".");
+      page.paragraph(2, "--known leaves out " + Figures.count(forecast.known(), "finding") + ".");
     }
   }
 

@@ -9,7 +9,7 @@ import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.live.Observation;
 
 /** The steps that pause or resume compaction, with each shell variable set before its first use. */

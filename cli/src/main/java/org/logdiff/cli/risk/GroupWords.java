@@ -5,13 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.UnreadTombstones;
-import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary.Paragraph;
-import org.logdiff.cli.output.text.Times;
 
 /** The consumer groups that are about to miss a tombstone. */
 final class GroupWords {
@@ -62,7 +61,7 @@ final class GroupWords {
             unread.group(),
             unread.committedOffset(),
             partition,
-            Phrases.count(unread.count(), "tombstone", "tombstones"),
+            Figures.count(unread.count(), "tombstone"),
             unread.offset(),
             ms <= atMs
                 ? "at any moment"

@@ -7,9 +7,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.live.state.OutageForecast;
 import org.logdiff.live.state.OutageForecast.Outage;
 import org.logdiff.live.state.OutageForecast.Stage;
@@ -58,7 +59,9 @@ public record OutageWords(
   /** What is at risk, and from when, as seen at some time since the observation. */
   public String warning(long atMs) {
     long leftMs = leftMs(atMs);
-    return (leftMs > 0 ? "in " + Times.span(leftMs) + ", compaction can" : "compaction can now")
+    return (leftMs > 0
+            ? "in " + Figures.duration(leftMs) + ", compaction can"
+            : "compaction can now")
         + " remove tombstones and transaction markers that broker "
         + node
         + " has not received.";
@@ -117,7 +120,7 @@ public record OutageWords(
           out
               + " for "
               + bound()
-              + Times.span(nowMs - absence.sinceMs())
+              + Figures.duration(nowMs - absence.sinceMs())
               + ", which is longer than "
               + kept
               + ". It may already have missed tombstones or transaction markers.";
@@ -187,7 +190,7 @@ public record OutageWords(
   }
 
   private String partitions() {
-    return Phrases.count(outages.size(), "compacted partition", "compacted partitions");
+    return Figures.count(outages.size(), "compacted partition");
   }
 
   private String remedy() {
@@ -215,7 +218,7 @@ public record OutageWords(
     long retentionMs = first().horizonMs();
     long goneMs = retentionMs - first().leftMs();
     long unitMs = unitMs(retentionMs);
-    return (goneMs < unitMs ? Times.span(goneMs) : Long.toString(goneMs / unitMs))
+    return (goneMs < unitMs ? Figures.duration(goneMs) : Long.toString(goneMs / unitMs))
         + " of "
         + amount(retentionMs);
   }
@@ -232,6 +235,6 @@ public record OutageWords(
     String unit =
         Map.of(DAY_MS, "day", HOUR_MS, "hour", MINUTE_MS, "minute", 1000L, "second")
             .getOrDefault(unitMs, "millisecond");
-    return Phrases.count(ms / unitMs, unit, unit + "s");
+    return Figures.count(ms / unitMs, unit);
   }
 }

@@ -5,10 +5,11 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.replica.BrokerId;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionRisk;
@@ -21,7 +22,6 @@ import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ReplicaTable;
-import org.logdiff.cli.output.text.Times;
 
 /** One partition: what of it is about to be lost. */
 final class RiskSection {
@@ -70,7 +70,7 @@ final class RiskSection {
       return name(answer);
     }
     return "the replicas already have "
-        + Phrases.count(errors, "ERROR", "ERRORS")
+        + Figures.count(errors, "ERROR", "ERRORS")
         + further(answer);
   }
 
@@ -189,12 +189,12 @@ final class RiskSection {
     String replicas =
         risk.isMissingReplicas()
             ? risk.replicas().size() + " of " + risk.replicasAssigned() + " replicas given"
-            : Phrases.count(risk.replicas().size(), "replica", "replicas");
+            : Figures.count(risk.replicas().size(), "replica");
     return risk.partition()
         + ": "
         + name(risk.answer(), risk.errorsElsewhere())
-        + (records == 0 ? "" : ", " + Phrases.count(records, "record", "records"))
-        + (kept == 0 ? "" : ", " + Phrases.count(kept, "needed record", "needed records") + " kept")
+        + (records == 0 ? "" : ", " + Figures.count(records, "record"))
+        + (kept == 0 ? "" : ", " + Figures.count(kept, "needed record") + " kept")
         + "; "
         + replicas;
   }
@@ -337,7 +337,7 @@ final class RiskSection {
       page.blank();
       page.paragraph(
           0,
-          Phrases.count(risk.held(), "more marker is", "more markers are")
+          Figures.count(risk.held(), "more marker is", "more markers are")
               + " needed, and safe as long as a record of the transaction is the latest of its key.");
     }
     if (risk.errorsElsewhere() > 0) {
@@ -345,7 +345,7 @@ final class RiskSection {
       page.paragraph(
           0,
           "Comparing the replicas finds "
-              + Phrases.count(risk.errorsElsewhere(), "error", "errors")
+              + Figures.count(risk.errorsElsewhere(), "error")
               + " here:");
       for (FindingGroup group : FindingGroup.of(risk.errors())) {
         page.item(2, "- ", group.first().kind().id() + ": " + group.summary());

@@ -15,12 +15,13 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Causes;
@@ -29,7 +30,6 @@ import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
-import org.logdiff.cli.output.text.Times;
 
 /** What is about to be lost, on one screen. */
 final class RiskSummary {
@@ -89,7 +89,7 @@ final class RiskSummary {
     if (kept > 0) {
       paragraphs.add(
           new Paragraph(
-              Phrases.count(
+              Figures.count(
                       kept,
                       "tombstone or marker that a replica needs is",
                       "tombstones or markers that replicas need are")
@@ -129,11 +129,11 @@ final class RiskSummary {
     if (errors > 0) {
       return "Verdict: the replicas already have %s, in %d of %d partitions%s.%s"
           .formatted(
-              Phrases.count(errors, "ERROR", "ERRORS"),
+              Figures.count(errors, "ERROR", "ERRORS"),
               partitions.stream().filter(risk -> risk.errorsElsewhere() > 0).count(),
               partitions.size(),
               RiskSection.further(report.answer())
-                  + (isAtRisk ? " in " + Phrases.count(affected, "partition", "partitions") : ""),
+                  + (isAtRisk ? " in " + Figures.count(affected, "partition") : ""),
               urgency);
     }
     return "Verdict: "
@@ -150,7 +150,7 @@ final class RiskSummary {
     return count == 0 || report.answer() != PartitionRisk.Answer.UNDETERMINED
         ? ""
         : " Replicas of %s were not given: add the other brokers."
-            .formatted(Phrases.count(count, "partition", "partitions"));
+            .formatted(Figures.count(count, "partition"));
   }
 
   /** The worst: what is lost, then what may be lost already, then the nearest deadline. */
@@ -206,11 +206,10 @@ final class RiskSummary {
         all.stream().filter(each -> each.record().kind() == RecordAtRisk.Kind.TOMBSTONE).count();
     List<String> counts = new ArrayList<>();
     if (tombstones > 0) {
-      counts.add(Phrases.count(tombstones, "tombstone", "tombstones"));
+      counts.add(Figures.count(tombstones, "tombstone"));
     }
     if (tombstones < all.size()) {
-      counts.add(
-          Phrases.count(all.size() - tombstones, "transaction marker", "transaction markers"));
+      counts.add(Figures.count(all.size() - tombstones, "transaction marker"));
     }
     List<String> points = new ArrayList<>();
     points.add(
@@ -306,7 +305,7 @@ final class RiskSummary {
                             + Phrases.partitions(List.copyOf(each.getValue()))
                             + ", "
                             + each.getKey()
-                        : Phrases.capital(each.getKey()))
+                        : Words.capital(each.getKey()))
                     + ".")
         .reduce((one, other) -> one + " " + other)
         .map(Paragraph::new);

@@ -14,11 +14,11 @@ import org.logdiff.analysis.command.export.RestoredMarker;
 import org.logdiff.analysis.command.salvage.SalvageReport;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
 import org.logdiff.cli.output.text.RescueLines;
 
@@ -157,7 +157,7 @@ public final class SalvageRenderer {
     lines.say(
         report.resetEpochs() > 0,
         "Set the leader epoch of "
-            + Phrases.count(report.resetEpochs(), "batch", "batches")
+            + Figures.count(report.resetEpochs(), "batch", "batches")
             + " to 0, because the new topic begins with that epoch.");
   }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.evidence.replica.request.NearestNames;
+import org.logdiff.analysis.evidence.words.NearestNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

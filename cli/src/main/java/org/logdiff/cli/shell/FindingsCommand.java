@@ -16,6 +16,7 @@ import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.impact.Impacts;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -28,7 +29,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.format.TopicPartition;
@@ -258,7 +258,7 @@ final class FindingsCommand extends ShowingCommand {
     if (further > 0) {
       page.paragraph(
           7,
-          Phrases.count(further, "more key has", "more keys have")
+          Figures.count(further, "more key has", "more keys have")
               + " the same cause. "
               + (most < Integer.MAX_VALUE
                   ? "'findings KEY' searches them too."

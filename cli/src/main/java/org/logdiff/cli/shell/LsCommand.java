@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -118,7 +118,7 @@ final class LsCommand extends SessionCommand {
                               + ", log end "
                               + e.endOffset())
                   .orElse("no segment"),
-              Figures.count(segments(session().view(), replica), "segment", "segments")));
+              Figures.count(segments(session().view(), replica), "segment")));
     }
     listing.table(rows);
   }

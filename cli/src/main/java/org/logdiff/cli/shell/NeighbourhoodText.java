@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
@@ -20,7 +22,6 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Page.Piece;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.output.text.Wrapping;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -321,7 +322,7 @@ final class NeighbourhoodText {
 
   static String damage(Item item) {
     if (item instanceof Item.Damaged damaged) {
-      return Phrases.count(damaged.damage().length(), "byte", "bytes")
+      return Figures.count(damaged.damage().length(), "byte")
           + " at position "
           + damaged.damage().position()
           + " of "

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.evidence.replica.Unreadable;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogExtent;
@@ -27,8 +29,6 @@ import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.shell.ListedRows.Window;
 import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -472,9 +472,7 @@ final class ReplicaLists {
             .orElse(
                 header.isControl()
                     ? "control"
-                    : header.isLegacy()
-                        ? "data"
-                        : Phrases.count(header.recordsCount(), "record", "records"));
+                    : header.isLegacy() ? "data" : Figures.count(header.recordsCount(), "record"));
   }
 
   private Neighbourhood.Row rowAt(OffsetRange offsets) {

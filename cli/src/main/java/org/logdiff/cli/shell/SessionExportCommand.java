@@ -10,6 +10,7 @@ import java.util.Set;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.PageCleaners;
@@ -25,7 +26,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -209,10 +209,7 @@ final class SessionExportCommand extends SessionCommand {
         .say(
             "Wrote %s with %s and %s.%s"
                 .formatted(
-                    file,
-                    Phrases.count(findings, "finding", "findings"),
-                    Phrases.count(notes, "note", "notes"),
-                    data));
+                    file, Figures.count(findings, "finding"), Figures.count(notes, "note"), data));
     if (isEvidence && !file.toLowerCase(Locale.ROOT).endsWith(".json")) {
       session().say("The file is the JSON evidence. FILE.html gets a page, and FILE.md a summary.");
     }

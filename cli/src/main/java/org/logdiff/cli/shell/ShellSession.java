@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.Neighbourhood;
@@ -25,7 +26,6 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -341,7 +341,7 @@ final class ShellSession {
   /** Ends the session, unless that would lose notes and the user prefers to stay. */
   void leave() {
     int unsaved = record.unsavedNotes();
-    String loss = Phrases.count(unsaved, "note is", "notes are") + " not saved";
+    String loss = Figures.count(unsaved, "note is", "notes are") + " not saved";
     if (unsaved > 0 && asker.isPresent()) {
       console.out().flush();
       String answer = asker.get().apply(loss + " ('export FILE' saves notes). Leave? [y/N] ");

@@ -8,12 +8,12 @@ import java.util.OptionalLong;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.Signals;
-import org.logdiff.analysis.evidence.replica.request.NearestNames;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.NearestNames;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.TopicPartition;
 
 /** Opens a session and takes its commands from where they come. */
@@ -141,11 +141,9 @@ public final class ShellStart {
     session.say(
         "%s%s, %s."
             .formatted(
-                Phrases.count(brokers, "broker", "brokers"),
-                controllers == 0
-                    ? ""
-                    : ", " + Phrases.count(controllers, "controller", "controllers"),
-                Phrases.count(partitions, "partition", "partitions")));
+                Figures.count(brokers, "broker"),
+                controllers == 0 ? "" : ", " + Figures.count(controllers, "controller"),
+                Figures.count(partitions, "partition")));
     session.say(
         "'%s' shows what is wrong; 'help' lists all commands."
             .formatted(brokers > 1 ? "findings" : "check"));

@@ -18,6 +18,9 @@ import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
 import org.logdiff.analysis.evidence.witness.CoordinatorOutcome;
 import org.logdiff.analysis.evidence.witness.CoordinatorTransaction;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
@@ -28,7 +31,6 @@ import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.OutcomeWords;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 
@@ -195,7 +197,7 @@ final class TransactionText {
   private String holding(TransactionBatches.Part part) {
     String data =
         part.records() > 0
-            ? Phrases.count(part.records(), "record", "records")
+            ? Figures.count(part.records(), "record")
             : part.batches().isEmpty() ? "no records" : "only empty batches";
     String marker =
         part.marker()
@@ -252,7 +254,7 @@ final class TransactionText {
     String lead;
     if (outcome.isPresent()) {
       entries = outcome.get().entries();
-      lead = Phrases.capital(outcome.get().statement()) + ".";
+      lead = Words.capital(outcome.get().statement()) + ".";
 
     } else if (!entries.isEmpty()) {
       lead =

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.clean.ExplanationSection;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -13,7 +14,6 @@ import org.logdiff.cli.output.cleaner.CleanerGrid;
 import org.logdiff.cli.output.cleaner.CleanerGridText;
 import org.logdiff.cli.output.text.FindingSection;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** Why an offset is there or is gone, replica by replica. */
 public final class WhyText {
@@ -64,7 +64,7 @@ public final class WhyText {
     if (listed.size() < findings.size()) {
       page.paragraph(
           2,
-          Phrases.count(findings.size() - listed.size(), "more finding has", "more findings have")
+          Figures.count(findings.size() - listed.size(), "more finding has", "more findings have")
               + " a range that includes this offset. 'findings' lists them.");
     }
   }

@@ -28,7 +28,8 @@ import org.logdiff.analysis.diagnosis.check.account.Conclusion;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -36,7 +37,6 @@ import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -248,7 +248,7 @@ public final class StartRenderer {
   private static String onOtherBrokers(List<PlacedFinding> errors) {
     List<String> brokers = PlacedFinding.replicas(errors);
     return "The other brokers have "
-        + Phrases.count(PlacedFinding.count(errors), "error", "errors")
+        + Figures.count(PlacedFinding.count(errors), "error")
         + " in "
         + Phrases.partitions(PlacedFinding.partitions(errors))
         + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
@@ -295,7 +295,7 @@ public final class StartRenderer {
               + tally
               + (others == 0
                   ? ""
-                  : ", but the other brokers have " + Phrases.count(others, "error", "errors"))
+                  : ", but the other brokers have " + Figures.count(others, "error"))
               + "."
               + (isRunning(broker, report) ? " These are the files of a running broker." : "")
               + (broker.uncheckedElections().isEmpty()
@@ -394,14 +394,14 @@ public final class StartRenderer {
         ? Optional.empty()
         : Optional.of(
             "Gaps in %s look like compaction; only other replicas (--beside) can tell."
-                .formatted(Phrases.count(logs, "log", "logs")));
+                .formatted(Figures.count(logs, "log")));
   }
 
   /** It says what was established. No simulation can promise that a start is safe. */
   private static String green(StartReport report, List<StartReport.StartedBroker> brokers) {
     int logs = brokers.stream().mapToInt(broker -> broker.logs().size()).sum();
     return report.areRecordsRead()
-        ? "no fault was found in " + Phrases.count(logs, "log", "logs")
+        ? "no fault was found in " + Figures.count(logs, "log")
         : "would start; its records were not read (--quick)";
   }
 
@@ -467,7 +467,7 @@ public final class StartRenderer {
     shutdown(broker, report)
         .ifPresent(kind -> sentences.add("Its last shutdown was " + kind + "."));
     if (!broker.mustNotStart()) {
-      sentences.add("It would load " + Phrases.count(broker.logs().size(), "log", "logs") + ".");
+      sentences.add("It would load " + Figures.count(broker.logs().size(), "log") + ".");
     }
     recovery(Recovery.of(broker.logs())).ifPresent(sentences::add);
     return sentences;
@@ -528,30 +528,28 @@ public final class StartRenderer {
     String amount =
         "Recovery reads %s in %s of %s"
             .formatted(
-                size(recovery.bytes()),
-                Phrases.count(recovery.segments(), "segment", "segments"),
-                Phrases.count(recovery.partitions(), "partition", "partitions"));
+                Figures.bytes(recovery.bytes()),
+                Figures.count(recovery.segments(), "segment"),
+                Figures.count(recovery.partitions(), "partition"));
     if (recovery.estimatedMs() < NOTICED_MS) {
       return detail == TextLength.VERBOSE ? Optional.of(amount + ".") : Optional.empty();
     }
     return Optional.of(
-        "%s; the largest: %s. With one recovery thread for each log dir, that takes about %s from the page cache, and %s from disks that deliver %s a second. Startup probes must allow for it."
+        "%s; the largest: %s. With one recovery thread for each log dir, that takes about %s from the page cache, and %s from disks that deliver %d MB a second. Startup probes must allow for it."
             .formatted(
                 amount,
                 Words.and(
                     recovery.largest().stream()
-                        .map(log -> log.directory().getFileName() + " (" + size(log.bytes()) + ")")
+                        .map(
+                            log ->
+                                log.directory().getFileName()
+                                    + " ("
+                                    + Figures.bytes(log.bytes())
+                                    + ")")
                         .toList()),
                 Figures.duration(Math.max(1, recovery.cachedMs() / 1000) * 1000),
                 Figures.duration(recovery.estimatedMs() / 1000 * 1000),
-                size(Recovery.DISK_BYTES_PER_SECOND)));
-  }
-
-  private static String size(long bytes) {
-    if (bytes >= 10_000_000_000L) {
-      return bytes / 1_000_000_000 + " GB";
-    }
-    return bytes >= 10_000_000 ? bytes / 1_000_000 + " MB" : bytes + " bytes";
+                Recovery.DISK_BYTES_PER_SECOND / 1_000_000));
   }
 
   /** A failed disk gives the same finding for every partition. */
@@ -644,7 +642,7 @@ public final class StartRenderer {
                   : "if " + log.retentionAssumes() + ", retention would delete ")
               + expired
               + " of "
-              + Phrases.count(log.segments().size(), "segment", "segments")
+              + Figures.count(log.segments().size(), "segment")
               + " at once");
     }
     return changes;

@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.logdiff.analysis.advice.repair.AnswerCheck;
 import org.logdiff.analysis.advice.repair.ListCheck;
 import org.logdiff.analysis.advice.repair.TableCheck;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.decide.Answers;
 import org.logdiff.cli.decide.FilledTable;
 import org.logdiff.cli.decide.KeyList;
-import org.logdiff.cli.output.text.Phrases;
 
 /** Says what each given file answers, and what its checks have shown. */
 record AnswerText(Consumer<String> out) {
@@ -63,7 +63,7 @@ record AnswerText(Consumer<String> out) {
     if (read.hiddenRows() > 0) {
       out.accept(
           "  It has %s, as a filter leaves them. Are their decisions meant too? Approve the change only if they are."
-              .formatted(Phrases.count(read.hiddenRows(), "hidden row", "hidden rows")));
+              .formatted(Figures.count(read.hiddenRows(), "hidden row")));
     } else if (table.uncheckedRows() > 0) {
       out.accept(
           "  The answer could not be checked for %s, because %s."
@@ -83,13 +83,13 @@ record AnswerText(Consumer<String> out) {
     if (read.unfit() > 0) {
       out.accept(
           "  %s not used, because the column key was changed there."
-              .formatted(Phrases.count(read.unfit(), "row is", "rows are")));
+              .formatted(Figures.count(read.unfit(), "row is", "rows are")));
     }
     if (read.unused() > 0) {
       out.accept(
           "  %s no longer disputed, or not part of this run."
               .formatted(
-                  Phrases.count(read.unused(), "key of the table is", "keys of the table are")));
+                  Figures.count(read.unused(), "key of the table is", "keys of the table are")));
     }
   }
 

@@ -29,13 +29,14 @@ import org.logdiff.analysis.advice.repair.Decisions;
 import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.analysis.advice.repair.TableCheck;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.decide.FilledTable;
 import org.logdiff.cli.decide.KnownKey;
 import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.output.decode.RecordDecoder;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
 
 /** Writes the undecided keys as a table for a spreadsheet, with control rows among them. */
@@ -215,10 +216,10 @@ final class BlankTable {
             .toList();
     return Cells.of(
         "on "
-            + Phrases.joined(replicas)
+            + Words.and(replicas)
             + (value.timestampMs() < 0
                 ? ""
-                : " with the timestamp " + Phrases.time(value.timestampMs()))
+                : " with the timestamp " + Times.of(value.timestampMs()))
             + (value.isOutdated().orElse(false)
                 ? " (the key may exist but this value is outdated or was aborted)"
                 : ""));

@@ -19,6 +19,8 @@ import org.logdiff.analysis.advice.repair.Routes;
 import org.logdiff.analysis.advice.repair.Ruling.Ground;
 import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.analysis.advice.repair.ScopedPartition;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.output.text.Phrases;
 
 /**
@@ -119,7 +121,7 @@ final class ChangeText {
               .formatted(
                   keys(kept),
                   deleted,
-                  Phrases.joined(
+                  Words.and(
                       deciders.entrySet().stream()
                           .map(
                               each ->
@@ -137,9 +139,7 @@ final class ChangeText {
       // The writer still skips a key whose newer record turns out to be a producer's.
       out.accept(
           "That takes at most %s and %s, which consumers see as new events."
-              .formatted(
-                  Phrases.count(tombstones, "tombstone", "tombstones"),
-                  Phrases.count(values, "value", "values")));
+              .formatted(Figures.count(tombstones, "tombstone"), Figures.count(values, "value")));
     }
     if (outdatedValues > 0) {
       out.accept(
@@ -148,7 +148,7 @@ final class ChangeText {
     }
     if (alreadyWritten > 0) {
       out.accept(
-          Phrases.count(alreadyWritten, "key is", "keys are") + " already written as decided.");
+          Figures.count(alreadyWritten, "key is", "keys are") + " already written as decided.");
     }
     if (superseded > 0) {
       out.accept(
@@ -252,12 +252,12 @@ final class ChangeText {
   }
 
   static String keys(long count) {
-    return Phrases.count(count, "key", "keys");
+    return Figures.count(count, "key");
   }
 
   static String brokers(Collection<Integer> ids) {
     return (ids.size() == 1 ? "broker " : "brokers ")
-        + Phrases.joined(ids.stream().sorted().map(Object::toString).toList());
+        + Words.and(ids.stream().sorted().map(Object::toString).toList());
   }
 
   private static String effect(KeyChange change, Decision decision) {

@@ -18,11 +18,12 @@ import org.logdiff.analysis.advice.repair.Gate;
 import org.logdiff.analysis.advice.repair.KeyChange;
 import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.analysis.advice.repair.ScopedPartition;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.decide.FreshCopies;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.decode.RecordDecoder;
-import org.logdiff.cli.output.text.Phrases;
 
 /**
  * Writes what the gate has found: the files for people beside the saved file, and those that
@@ -134,7 +135,7 @@ final class GateResult {
     if (table.size() > 0) {
       out.accept(
           "%s undecided: %s."
-              .formatted(Phrases.count(table.size(), "key is", "keys are"), table.countsByTopic()));
+              .formatted(Figures.count(table.size(), "key is", "keys are"), table.countsByTopic()));
       out.accept(
           "Ask the teams that produce to these topics. They look in the system that the data comes from, and not in the topic, and give one of these:");
       out.accept(
@@ -144,7 +145,7 @@ final class GateResult {
       if (!table.topicsWithNumbers().isEmpty()) {
         out.accept(
             "The table shows binary keys of %s as numbers, because they have 4 or 8 bytes, as those of Kafka's IntegerSerializer and LongSerializer do. If they are not numbers, a lookup by that column fails. The comparison's --keys FILE lists their bytes."
-                .formatted(Phrases.joined(table.topicsWithNumbers())));
+                .formatted(Words.and(table.topicsWithNumbers())));
       }
       out.accept("The table of the undecided keys is " + table.path(stem));
     }

@@ -25,11 +25,11 @@ import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.analysis.advice.repair.SavedKeys;
 import org.logdiff.analysis.advice.repair.ScopedPartition;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.RecordDecoder;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Row;
 import org.logdiff.cli.writer.RowReader;
@@ -138,7 +138,7 @@ final class TombstoneStep {
     if (!needless.isEmpty()) {
       out.accept(
           "No tombstone is written for %s that no replica has any more."
-              .formatted(Phrases.count(needless.cardinality(), "key", "keys")));
+              .formatted(Figures.count(needless.cardinality(), "key")));
     }
   }
 

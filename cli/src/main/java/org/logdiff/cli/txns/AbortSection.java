@@ -6,11 +6,11 @@ import java.util.List;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortedData;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * The table of aborted transactions. If the replicas disagree, a column says whose view a row is.
@@ -42,7 +42,7 @@ record AbortSection(SurveyReport report) {
       page.paragraph(
           INDENT,
           "Not listed: "
-              + Phrases.count(skipped + report.abortsNotListed(), "earlier abort", "earlier aborts")
+              + Figures.count(skipped + report.abortsNotListed(), "earlier abort")
               + ". --limit N lists more.");
     }
   }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** The figures of transactional health, by topic and by transactional id. */
 final class FiguresSection {
@@ -59,7 +59,7 @@ final class FiguresSection {
             + (untimed == 0
                 ? ""
                 : " These figures leave out "
-                    + Phrases.count(untimed, "transaction", "transactions")
+                    + Figures.count(untimed, "transaction")
                     + " whose timestamps the application has set.")
             + " Lag is in offsets.");
   }
@@ -103,7 +103,7 @@ final class FiguresSection {
   }
 
   private static String duration(Long ms) {
-    return ms == null ? NONE : ms < 1000 ? ms + " ms" : number(ms / 1000.0) + " s";
+    return ms == null ? NONE : Figures.duration(ms);
   }
 
   /** Whole from 10 on, and with two significant digits below. */

@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** The markers that replicas lack, in the words of the comparison. */
 record LostMarkerSection(List<LostMarker> lost) {
@@ -40,7 +40,7 @@ record LostMarkerSection(List<LostMarker> lost) {
       return "INCONSISTENT: "
           + (lost.stream().allMatch(LostMarker::isOnAllReplicas) ? "all" : "some or all")
           + " replicas lack "
-          + Phrases.count(lost.size(), "transaction marker", "transaction markers")
+          + Figures.count(lost.size(), "transaction marker")
           + ". ";
     }
     List<LostMarker> proven =
@@ -53,10 +53,10 @@ record LostMarkerSection(List<LostMarker> lost) {
         + Words.some(brokers, FindingGroup.FEW)
         + (proven.isEmpty() ? " probably" : "")
         + (brokers.size() == 1 ? " lacks " : " lack ")
-        + Phrases.count(named.size(), "transaction marker", "transaction markers")
+        + Figures.count(named.size(), "transaction marker")
         + (named.size() < lost.size()
             ? ", and "
-                + Phrases.count(lost.size() - named.size(), "more is", "more are")
+                + Figures.count(lost.size() - named.size(), "more is", "more are")
                 + " probably missing"
             : "")
         + ". ";

@@ -4,9 +4,9 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.health.OutlookJudge;
-import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** Sentences about open and aborted transactions, the same in every form of {@code txns}. */
 final class OutlookWords {
@@ -30,7 +30,7 @@ final class OutlookWords {
   /** Whose transaction it is, and since when it is open. */
   static String holder(Outlook outlook) {
     Long ageMs = outlook.ageMs();
-    return Phrases.capital(producer(outlook.transactionalId(), outlook.data().producerId()))
+    return Words.capital(producer(outlook.transactionalId(), outlook.data().producerId()))
         + " has a transaction open from offset "
         + outlook.data().firstOffset()
         + (outlook.sinceMs() == null
@@ -38,7 +38,7 @@ final class OutlookWords {
             : ", since "
                 + Times.readable(outlook.sinceMs())
                 + (outlook.isCurrent() ? "" : " or earlier"))
-        + (ageMs == null || ageMs < 1000 ? "" : " (for at least " + Times.span(ageMs) + ")")
+        + (ageMs == null || ageMs < 1000 ? "" : " (for at least " + Figures.duration(ageMs) + ")")
         + "."
         + earlierTimestamp(outlook);
   }
@@ -63,7 +63,7 @@ final class OutlookWords {
     return reason(outlook)
         + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
             ? ""
-            : " " + Phrases.capital(shortIsrs(outlook)) + ".")
+            : " " + Words.capital(shortIsrs(outlook)) + ".")
         + (outlook.mayBeJoined() && outlook.lostOnAll().isEmpty()
             ? " Its first records may be of an earlier transaction, so the producer's next marker can give them the wrong outcome."
             : "")
@@ -96,7 +96,7 @@ final class OutlookWords {
             ? ""
             : " It " + timesOut + ".")
         + " The coordinator's abort discards "
-        + Phrases.count(outlook.data().records(), "record", "records")
+        + Figures.count(outlook.data().records(), "record")
         + " here.";
   }
 
@@ -125,14 +125,12 @@ final class OutlookWords {
           "Unless its producer ends it first, the coordinator aborts it at "
               + Times.readable(outlook.abortsAtMs())
               + " or up to "
-              + Times.span(OutlookJudge.ABORT_INTERVAL_MS)
+              + Figures.duration(OutlookJudge.ABORT_INTERVAL_MS)
               + " later (its timeout is "
-              + Times.span(outlook.timeoutMs())
+              + Figures.duration(outlook.timeoutMs())
               + "). That releases the consumers"
               + (outlook.losesRecordsAtTimeout()
-                  ? ", and discards "
-                      + Phrases.count(outlook.data().records(), "record", "records")
-                      + " here."
+                  ? ", and discards " + Figures.count(outlook.data().records(), "record") + " here."
                   : ".");
       case BEGAN_EARLIER -> beganEarlier(outlook);
       case ENDING ->

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.evidence.witness.CoordinatorOutcome;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
@@ -14,8 +16,6 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** Which transaction holds the last stable offset, what waits behind it, and how it ended. */
 final class StuckLsoSection {
@@ -76,19 +76,15 @@ final class StuckLsoSection {
   }
 
   private static String waiting(Standstill stuck, ListedReplica replica, TextLength detail) {
-    return Phrases.count(stuck.records(), "record is", "records are")
+    return Figures.count(stuck.records(), "record is", "records are")
         + " held back"
         + (detail == TextLength.VERBOSE
             ? " (%s, %s, %s, %s)"
                 .formatted(
-                    Phrases.count(
-                        replica.logEndOffset() - replica.lastStableOffset(), "offset", "offsets"),
-                    Phrases.count(stuck.batches(), "batch", "batches"),
-                    Phrases.count(stuck.bytes(), "byte", "bytes"),
-                    Phrases.count(
-                        stuck.endedTransactions(),
-                        "completed transaction",
-                        "completed transactions"))
+                    Figures.count(replica.logEndOffset() - replica.lastStableOffset(), "offset"),
+                    Figures.count(stuck.batches(), "batch", "batches"),
+                    Figures.count(stuck.bytes(), "byte"),
+                    Figures.count(stuck.endedTransactions(), "completed transaction"))
             : "")
         + (stuck.nextStableOffset() == replica.logEndOffset()
             ? ", up to the log end."

@@ -15,6 +15,8 @@ import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.diagnosis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -62,7 +64,7 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
       throws IOException {
     String of =
         filter.producerId().isPresent() ? " of producer " + filter.producerId().getAsLong() : "";
-    String examined = Phrases.count(report.partitions(), "partition", "partitions");
+    String examined = Figures.count(report.partitions(), "partition");
     String lost = new LostMarkerSection(report.lostMarkers()).headline();
     if (report.blocked().isEmpty()) {
       page.heading(
@@ -84,8 +86,9 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
         0,
         !lost.isEmpty() || report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
         lost
-            + "Open transactions%s hold back the last stable offset in %d of %s.%s"
-                .formatted(of, held, examined + heldOn(report), outlook(report, held)));
+            + "Open transactions%s hold back the last stable offset in %s of %s.%s"
+                .formatted(
+                    of, Figures.number(held), examined + heldOn(report), outlook(report, held)));
   }
 
   /** Sentences, each after a space. */
@@ -112,7 +115,7 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
         clauses.add(inWords(waiting) + (count == held ? "" : " in " + count));
       }
     }
-    return (clauses.isEmpty() ? "" : " " + Phrases.capital(String.join("; ", clauses)) + ".")
+    return (clauses.isEmpty() ? "" : " " + Words.capital(String.join("; ", clauses)) + ".")
         + timeouts;
   }
 
@@ -149,11 +152,10 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
   /** As in {@code brokers 1, 2 and 3}. */
   private static String brokers(List<Broker> brokers) {
     if (brokers.stream().anyMatch(broker -> broker.nodeId() == null)) {
-      return Phrases.joined(brokers.stream().map(Broker::name).toList());
+      return Words.and(brokers.stream().map(Broker::name).toList());
     }
     return (brokers.size() == 1 ? "broker " : "brokers ")
-        + Phrases.joined(
-            brokers.stream().map(Broker::nodeId).sorted().map(String::valueOf).toList());
+        + Words.and(brokers.stream().map(Broker::nodeId).sorted().map(String::valueOf).toList());
   }
 
   private void blocked(SurveyReport report, Page page) throws IOException {
@@ -192,7 +194,7 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
                 blocked.partition(),
                 namesBrokers ? " on " + brokers(blocked.heldOn()) : "",
                 blocked.lastStableOffset(),
-                Phrases.count(blocked.waitingRecords(), "record waits", "records wait"),
+                Figures.count(blocked.waitingRecords(), "record waits", "records wait"),
                 leader(blocked)));
     List<Outlook> open = detail == TextLength.VERBOSE ? blocked.open() : List.of(worst);
     for (Outlook outlook : open) {
@@ -203,7 +205,7 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
       page.item(
           INDENT,
           "- ",
-          Phrases.count(others, "other transaction is", "other transactions are")
+          Figures.count(others, "other transaction is", "other transactions are")
               + " open here: see --verbose.");
     }
     if (blocked.groups() != null && !blocked.groups().isEmpty()) {

@@ -3,14 +3,15 @@ package org.logdiff.cli.txns;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortedData;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** The transactions that timed out, and how to get their records back. */
 final class TimeoutSection {
@@ -43,7 +44,7 @@ final class TimeoutSection {
     page.heading(
         INDENT,
         Paint.Style.WARNING,
-        Phrases.count(
+        Figures.count(
                 timedOut.stream().map(Abort::cause).distinct().count(),
                 "transaction was",
                 "transactions were")
@@ -62,7 +63,7 @@ final class TimeoutSection {
                           ? " (with an earlier transaction whose marker is lost)"
                           : ""),
                   Phrases.offsets(new OffsetRange(data.firstOffset(), data.lastOffset())),
-                  Phrases.count(data.records(), "record", "records"),
+                  Figures.count(data.records(), "record"),
                   OutlookWords.producer(abort.cause().transactionalId(), data.producerId()),
                   Times.readable(abort.cause().decidedMs()),
                   abort.cause().timeoutMs()));

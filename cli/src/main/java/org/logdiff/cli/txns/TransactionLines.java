@@ -12,6 +12,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.transaction.health.Abort;
 import org.logdiff.analysis.diagnosis.transaction.health.Fates;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.cli.console.Paint.Style;
@@ -27,7 +28,6 @@ import org.logdiff.cli.output.text.Phrases;
  */
 final class TransactionLines {
   private static final int INDENT = 2;
-  private static final int DATE_LENGTH = "2026-01-01".length();
   private static final String NONE = "-";
 
   /**
@@ -266,7 +266,7 @@ final class TransactionLines {
     if (time < 0) {
       return NONE;
     }
-    return day.isEmpty() ? Phrases.time(time) : Phrases.time(time).substring(DATE_LENGTH + 1);
+    return day.isEmpty() ? Times.of(time) : Times.of(time).substring(day.length() + 1);
   }
 
   /** The day of all times in the table; empty if they are several, or none. */
@@ -275,7 +275,7 @@ final class TransactionLines {
         transactions.stream()
             .mapToLong(timeMs)
             .filter(time -> time >= 0)
-            .mapToObj(time -> Phrases.time(time).substring(0, DATE_LENGTH))
+            .mapToObj(Times::day)
             .collect(Collectors.toSet());
     return days.size() == 1 ? days.iterator().next() : "";
   }

@@ -1,6 +1,7 @@
 package org.logdiff.cli.txns;
 
 import java.io.IOException;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
@@ -9,7 +10,6 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** What stands out about some transactions, in words. */
 final class TransactionRemarks {
@@ -96,13 +96,12 @@ final class TransactionRemarks {
           "aborted at offset "
               + offset
               + ", but the transaction index does not cover all of it: read_committed consumers get "
-              + Phrases.count(
-                  transaction.seen().readCommitted(), "aborted record", "aborted records");
+              + Figures.count(transaction.seen().readCommitted(), "aborted record");
       case COMMITTED_BUT_HIDDEN ->
           "committed at offset "
               + offset
               + ", but the transaction index lists it as aborted: read_committed consumers get "
-              + Phrases.count(transaction.seen().readCommitted(), "record", "records")
+              + Figures.count(transaction.seen().readCommitted(), "record")
               + " of "
               + data.records();
       case BEGAN_BELOW_LOG_START ->

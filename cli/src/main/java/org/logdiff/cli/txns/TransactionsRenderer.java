@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
@@ -22,7 +23,6 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
 import org.logdiff.cli.output.text.Symptom;
 import org.logdiff.cli.output.text.Timeouts;
@@ -96,7 +96,7 @@ public final class TransactionsRenderer {
             + ": "
             + (open == 0
                 ? "no transaction is open."
-                : Phrases.count(open, "transaction is open.", "transactions are open."))
+                : Figures.count(open, "transaction is open.", "transactions are open."))
             + consequence(report)
             + Timeouts.headline(report.fates().open()));
   }
@@ -153,7 +153,7 @@ public final class TransactionsRenderer {
                 ? ", checkpointed high watermark " + replica.storedHighWatermark().getAsLong()
                 : "")
             + ", "
-            + Phrases.count(replica.bytes(), "byte", "bytes"));
+            + Figures.count(replica.bytes(), "byte"));
   }
 
   private void totals(TransactionsReport report, Page page) throws IOException {
@@ -168,8 +168,8 @@ public final class TransactionsRenderer {
           INDENT,
           "It also has %s without data and %s."
               .formatted(
-                  Phrases.count(totals.loneMarkers(), "transaction marker", "transaction markers"),
-                  Phrases.count(
+                  Figures.count(totals.loneMarkers(), "transaction marker"),
+                  Figures.count(
                       totals.emptyControlBatches(),
                       "empty control batch",
                       "empty control batches")));
@@ -177,8 +177,7 @@ public final class TransactionsRenderer {
       page.paragraph(
           INDENT,
           "With this replica as the leader, read_uncommitted consumers get %s and read_committed consumers %d."
-              .formatted(
-                  Phrases.count(all.readUncommitted(), "record", "records"), all.readCommitted()));
+              .formatted(Figures.count(all.readUncommitted(), "record"), all.readCommitted()));
     }
     if (stop.isPresent()) {
       page.paragraph(
@@ -205,7 +204,7 @@ public final class TransactionsRenderer {
       page.paragraph(
           INDENT,
           "Not listed: "
-              + Phrases.count(
+              + Figures.count(
                   notListed, "transaction that ended earlier", "transactions that ended earlier")
               + which
               + ". --limit N lists more.");

@@ -13,9 +13,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
 import org.logdiff.analysis.diagnosis.transaction.health.WholeFates;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransaction.Part;
@@ -26,7 +29,6 @@ import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** Transactions across partitions, for people. */
 public record WholeTransactionsRenderer(
@@ -45,11 +47,10 @@ public record WholeTransactionsRenderer(
           0,
           broken == 0 && lost.lost().isEmpty() ? Paint.Style.STRONG : Paint.Style.BAD,
           lost.headline()
-              + Phrases.count(
-                  report.transactions().size() + report.notListed(), "transaction", "transactions")
+              + Figures.count(report.transactions().size() + report.notListed(), "transaction")
               + " found"
               + (broken > 0
-                  ? "; " + Phrases.count(broken, "is", "are") + " NOT ATOMIC"
+                  ? "; " + Figures.count(broken, "is", "are") + " NOT ATOMIC"
                   : lost.lost().isEmpty() ? sameOutcomes(report) : "")
               + ".");
     }
@@ -72,8 +73,7 @@ public record WholeTransactionsRenderer(
         page.paragraph(
             0,
             "Not listed: "
-                + Phrases.count(
-                    skipped + report.notListed(), "earlier transaction", "earlier transactions")
+                + Figures.count(skipped + report.notListed(), "earlier transaction")
                 + ". --limit N lists more.");
       }
       if (report.transactions().stream().anyMatch(WholeTransactionsRenderer::isByTimestamps)) {
@@ -236,7 +236,7 @@ public record WholeTransactionsRenderer(
             .toList();
     List<String> clauses = new ArrayList<>();
     if (!asDecided.isEmpty()) {
-      clauses.add(Phrases.joined(asDecided) + " " + Phrases.name(transaction.outcome()));
+      clauses.add(Words.and(asDecided) + " " + Phrases.name(transaction.outcome()));
     }
     grouped(
             transaction.parts().stream().filter(part -> part.outcome() != transaction.outcome()),
@@ -291,7 +291,7 @@ public record WholeTransactionsRenderer(
   }
 
   private static String replicas(List<Part> parts) {
-    return Phrases.joined(parts.stream().map(Part::replica).toList());
+    return Words.and(parts.stream().map(Part::replica).toList());
   }
 
   private static Collection<List<Part>> grouped(Stream<Part> parts, Function<Part, String> key) {

@@ -9,7 +9,7 @@ import org.logdiff.analysis.command.usage.DirectoryUsage;
 import org.logdiff.analysis.command.usage.UsageReport;
 import org.logdiff.analysis.command.usage.UsageReport.Reason;
 import org.logdiff.analysis.command.usage.UsageReport.Topic;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -18,7 +18,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
 
 /**
@@ -231,7 +230,7 @@ public final class UsageRenderer {
           2,
           Style.FAINT,
           "--verbose has "
-              + Phrases.count(all.size() - shown.size(), "more reason.", "more reasons."));
+              + Figures.count(all.size() - shown.size(), "more reason.", "more reasons."));
     }
     page.blank();
     for (DirectoryUsage directory :

@@ -13,12 +13,12 @@ import org.logdiff.analysis.command.usage.DirectoryUsage.Weight;
 import org.logdiff.analysis.command.usage.UsageReport;
 import org.logdiff.analysis.command.usage.UsageReport.Reason;
 import org.logdiff.analysis.command.usage.UsageReport.Topic;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ConfigValue;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NamedText;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.KeyLine;
@@ -42,9 +42,7 @@ public final class UsageWords {
             + Figures.bytes(report.bytes())
             + " in "
             + Figures.count(
-                report.sum(directory -> directory.partition().isPresent() ? 1 : 0),
-                "partition",
-                "partitions")
+                report.sum(directory -> directory.partition().isPresent() ? 1 : 0), "partition")
             + ".";
     String end = report.assumed().isEmpty() ? "." : ", by assumed settings.";
     if (excess == 0) {
@@ -55,7 +53,7 @@ public final class UsageWords {
 
   /** As of when all is said. */
   public String time() {
-    String at = UtcTime.of(report.atMs());
+    String at = Times.readable(report.atMs());
     long due = report.sum(directory -> directory.expiry().map(Expiry::dueByNowBytes).orElse(0L));
     return switch (report.clock()) {
       case RUNNING -> "As of " + at + "; the broker is running.";
@@ -117,7 +115,7 @@ public final class UsageWords {
                 parts.add(
                     Figures.bytes(expiry.nextBytes())
                         + " goes at "
-                        + UtcTime.of(expiry.nextMs().getAsLong())
+                        + Times.readable(expiry.nextMs().getAsLong())
                         + "."));
     directory
         .compaction()
@@ -125,7 +123,9 @@ public final class UsageWords {
         .ifPresent(
             state ->
                 parts.add(
-                    "Compaction is due at " + UtcTime.of(state.nextPassMs().getAsLong()) + "."));
+                    "Compaction is due at "
+                        + Times.readable(state.nextPassMs().getAsLong())
+                        + "."));
     return String.join(" ", parts);
   }
 
@@ -142,11 +142,11 @@ public final class UsageWords {
                   lines.add(
                       String.format(
                           Locale.ROOT,
-                          "%s: %s%,d of %s are superseded (%s).%s",
+                          "%s: %s%s of %s are superseded (%s).%s",
                           directory.name(),
                           read.isLowerBound() ? "at least " : "",
-                          read.superseded(),
-                          Figures.count(read.count(), "record", "records"),
+                          Figures.number(read.superseded()),
+                          Figures.count(read.count(), "record"),
                           Figures.bytes(read.supersededBytes()),
                           read.heaviest().isEmpty()
                               ? ""
@@ -194,7 +194,8 @@ public final class UsageWords {
     return emptyMs.contains(OptionalLong.empty())
         ? ", provided that producers keep writing. An idle partition rolls no segment, and can keep its deleted values for ever"
         : ". If nothing more is written, retention deletes all records of the partitions that wait for compaction by "
-            + UtcTime.of(emptyMs.stream().mapToLong(OptionalLong::getAsLong).max().orElseThrow());
+            + Times.readable(
+                emptyMs.stream().mapToLong(OptionalLong::getAsLong).max().orElseThrow());
   }
 
   /** Why the plan has no step; empty if it has one. */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** Finds the fields in which a report differs from a new report on the same files. */
 final class Differences {
@@ -238,7 +238,7 @@ final class Differences {
           new Problem(
               then.pointer(),
               "the report has %s, and a new comparison gives %d"
-                  .formatted(Phrases.count(reported.size(), "entry", "entries"), today.size())));
+                  .formatted(Figures.count(reported.size(), "entry", "entries"), today.size())));
     }
   }
 

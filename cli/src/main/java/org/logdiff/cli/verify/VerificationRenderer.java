@@ -2,11 +2,11 @@ package org.logdiff.cli.verify;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** What has become of a document when it was checked, for people. */
 public final class VerificationRenderer {
@@ -108,7 +108,7 @@ public final class VerificationRenderer {
   }
 
   private static String of(int verified, int all, String what) {
-    return verified + " of " + Phrases.count(all, what, what + "s");
+    return Figures.number(verified) + " of " + Figures.count(all, what);
   }
 
   private static void list(Page page, String title, List<Problem> problems) throws IOException {

@@ -13,12 +13,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.compare.HeldReplicas;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.Pseudonyms;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine.ParameterException;
 
@@ -197,7 +197,7 @@ final class Verifier {
     list.addAll(differences.subList(0, Math.min(differences.size(), MOST_DIFFERENCES)));
     if (differences.size() > MOST_DIFFERENCES) {
       int more = differences.size() - MOST_DIFFERENCES;
-      list.add(new Problem("", Phrases.count(more, "more field differs", "more fields differ")));
+      list.add(new Problem("", Figures.count(more, "more field differs", "more fields differ")));
     }
   }
 
@@ -211,7 +211,7 @@ final class Verifier {
     if (known > 0) {
       notes.add(
           "The report leaves out "
-              + Phrases.count(known, "finding", "findings")
+              + Figures.count(known, "finding")
               + " that its author has marked as known.");
     }
     relocation

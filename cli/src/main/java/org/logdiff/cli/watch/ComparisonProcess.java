@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.output.monitoring.ComparisonOutcome;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * One comparison, in a process of its own, so that neither a hang nor a lack of memory in it can
@@ -77,7 +77,7 @@ final class ComparisonProcess {
       messageBytes = bytes;
       progressNanos = System.nanoTime();
     } else if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - progressNanos) >= limitMs) {
-      whyEnded = "it reported no progress for " + Times.span(limitMs) + " (--stall-limit)";
+      whyEnded = "it reported no progress for " + Figures.duration(limitMs) + " (--stall-limit)";
       end();
     }
   }

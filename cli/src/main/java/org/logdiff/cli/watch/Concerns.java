@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.output.text.WithoutVerdict;
 import org.logdiff.cli.risk.ForecastAnswer;
 import org.logdiff.cli.risk.ForecastSteps;
@@ -95,12 +96,12 @@ final class Concerns {
           Stream.concat(reasons.stream(), Stream.of(consequence)).toList(),
           step(
               "Remove the cause that is named here. logdiff watch tries again every "
-                  + Times.span(status.setup().timetable().observeEveryMs()).replace(" 0 s", "")
+                  + Figures.duration(status.setup().timetable().observeEveryMs())
                   + ", and reads the client's properties each time."));
     } else if (nowMs - lastMs > status.setup().timetable().lateAfterMs()) {
       add(
           Level.BLIND,
-          "no observation has ended for " + Times.span(nowMs - lastMs) + ".",
+          "no observation has ended for " + Figures.duration(nowMs - lastMs) + ".",
           List.of(consequence),
           step("Check that the brokers answer, and restart logdiff watch if they do."));
     } else if (status.observed().isEmpty() || status.state().isEmpty()) {
@@ -124,10 +125,10 @@ final class Concerns {
     }
     add(
         Level.BLIND,
-        "the brokers hide %d of %s from this client."
+        "the brokers hide %s of %s from this client."
             .formatted(
-                forecast.hidden().size(),
-                Phrases.count(forecast.partitions().size(), "partition", "partitions")),
+                Figures.number(forecast.hidden().size()),
+                Figures.count(forecast.partitions().size(), "partition")),
         List.of(
             "Hidden, and not known to be deleted: "
                 + names(forecast.hidden())
@@ -199,10 +200,10 @@ final class Concerns {
     }
     add(
         Level.UNDETERMINED,
-        "%d of %s %s no current verdict."
+        "%s of %s %s no current verdict."
             .formatted(
-                state.withoutVerdict(),
-                Phrases.count(state.total(), "partition", "partitions"),
+                Figures.number(state.withoutVerdict()),
+                Figures.count(state.total(), "partition"),
                 state.withoutVerdict() == 1 ? "has" : "have"),
         groups.stream().map(each -> each.why() + ": " + names(each.partitions()) + ".").toList(),
         toGetVerdicts(state, first.get()));
@@ -267,7 +268,7 @@ final class Concerns {
               "It ended at %s, with %s."
                   .formatted(
                       Times.readable(last.result().atMs()),
-                      Phrases.count(last.result().outcome().failures(), "failure", "failures"))),
+                      Figures.count(last.result().outcome().failures(), "failure"))),
           step(
               "Read the report of the scheduled comparison, which names each failure. The link is at the end of this page."));
     }
@@ -335,14 +336,13 @@ final class Concerns {
     }
     state
         .oldestVerdictAgeMs()
-        .ifPresent(ms -> facts.add("The oldest verdict is " + Times.span(ms) + " old."));
-    String partitions = Phrases.count(state.total(), "partition", "partitions");
+        .ifPresent(ms -> facts.add("The oldest verdict is " + Figures.duration(ms) + " old."));
+    String partitions = Figures.count(state.total(), "partition");
     boolean isMuted = state.knownFindings() > 0 || forecast.known() > 0;
     if (isMuted) {
       facts.add(
           "--known leaves out "
-              + Phrases.count(
-                  Math.max(state.knownFindings(), forecast.known()), "finding", "findings")
+              + Figures.count(Math.max(state.knownFindings(), forecast.known()), "finding")
               + "."
               + (state.muted().isEmpty()
                   ? ""

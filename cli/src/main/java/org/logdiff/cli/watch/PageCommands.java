@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.cli.risk.ForecastSteps;
 import org.logdiff.cli.risk.ShownStep;
 import org.logdiff.format.TopicPartition;

@@ -3,7 +3,7 @@ package org.logdiff.cli.watch;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /**
  * Where {@code watch} runs in Kubernetes, as deploy/templates/watch.yaml tells it.

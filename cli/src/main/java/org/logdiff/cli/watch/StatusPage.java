@@ -6,10 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PageHead;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.risk.ShownStep;
 import org.logdiff.cli.watch.WatchStatus.Comparisons;
 
@@ -76,7 +77,7 @@ final class StatusPage {
             .map(
                 each ->
                     " Last observed "
-                        + Times.span(Math.max(0, nowMs - each.observation().atMs()))
+                        + Figures.duration(Math.max(0, nowMs - each.observation().atMs()))
                         + " ago.")
             .orElse("");
   }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.risk.OutageWords;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.ErrorHistory;
@@ -66,7 +66,7 @@ record StatusTables(HtmlWriter html, long nowMs, boolean isBlind) {
     if (all.size() > rows.size()) {
       long troubled = all.stream().skip(rows.size()).filter(Row::needsAttention).count();
       html.note(
-          Phrases.count(all.size() - rows.size(), "further topic is", "further topics are")
+          Figures.count(all.size() - rows.size(), "further topic is", "further topics are")
               + " not listed"
               + (troubled == 0
                   ? ". All their partitions are consistent, with all replicas in the ISR."
@@ -82,7 +82,7 @@ record StatusTables(HtmlWriter html, long nowMs, boolean isBlind) {
     }
     if (state.summary().withOneReplica() > 0) {
       html.note(
-          Phrases.count(
+          Figures.count(
                   state.summary().withOneReplica(),
                   "further partition has",
                   "further partitions have")

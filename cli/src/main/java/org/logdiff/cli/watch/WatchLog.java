@@ -1,7 +1,7 @@
 package org.logdiff.cli.watch;
 
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.output.text.Times;
 
 /** What {@code watch} prints: each entry with its time, and a run's report below its entry. */
 record WatchLog(Console console) {

@@ -41,7 +41,7 @@ class ProgressLineTest {
       line.advanced("foo-0: sequences", 3 << 20, 9 << 20);
     }
     String drawn = terminal.toString();
-    assertTrue(drawn.contains("\rfoo-0: finding the causes, 1,200 of 18,420 keys "), drawn);
+    assertTrue(drawn.contains("\rfoo-0: finding the causes, 1200 of 18,420 keys "), drawn);
     assertTrue(drawn.contains("\rfoo-0: sequences, 3 of 9 MiB "), drawn);
     assertTrue(drawn.endsWith("\r" + " ".repeat(79) + "\r"), drawn);
   }

@@ -71,7 +71,7 @@ class ShellInTerminalIT {
       assertTrue(listed.find(), findings);
       String finding = shown(tmux, "finding 1");
       Matcher cited =
-          Pattern.compile("[Bb]roker 2, offset (\\d+), \\d+ bytes at position").matcher(finding);
+          Pattern.compile("[Bb]roker 2, offset (\\d+), [\\d,]+ bytes at position").matcher(finding);
       assertTrue(finding.startsWith("error: " + id + " on broker 2") && cited.find(), finding);
       String offset = cited.group(1);
       String txn = shown(tmux, "txn");

@@ -31,13 +31,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
 import org.logdiff.cli.console.Console;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.samples.Effort;
 import picocli.CommandLine;
 

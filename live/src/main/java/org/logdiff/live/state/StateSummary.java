@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
@@ -296,7 +297,7 @@ public record StateSummary(
       notes.add(
           new NotExamined(
                   null,
-                  counted(errors) + " in which an earlier run found an error",
+                  Figures.count(errors, "partition") + " in which an earlier run found an error",
                   ERROR_COUNTS,
                   true)
               .withCause(NotExamined.Cause.OTHER_PARTITIONS));
@@ -305,7 +306,11 @@ public record StateSummary(
       notes.add(
           new NotExamined(
                   null,
-                  total() == 0 ? "the cluster" : withoutVerdict() + " of " + counted(total()),
+                  total() == 0
+                      ? "the cluster"
+                      : Figures.number(withoutVerdict())
+                          + " of "
+                          + Figures.count(total(), "partition"),
                   total() == 0 ? "no selected partition has two replicas" : NO_VERDICT,
                   true)
               .withCause(NotExamined.Cause.OTHER_PARTITIONS));
@@ -335,7 +340,10 @@ public record StateSummary(
     }
     NotExamined note =
         new NotExamined(
-            null, counted(errors) + " for which the state file has an error", ERROR_COUNTS, true);
+            null,
+            Figures.count(errors, "partition") + " for which the state file has an error",
+            ERROR_COUNTS,
+            true);
     return new RiskReport(
         report.atMs(),
         report.answer() == Answer.NOT_AT_RISK ? Answer.UNDETERMINED : report.answer(),
@@ -343,9 +351,5 @@ public record StateSummary(
         report.failures(),
         Stream.concat(report.notExamined().stream(), Stream.of(note)).toList(),
         report.ofStarts());
-  }
-
-  private static String counted(int partitions) {
-    return partitions + (partitions == 1 ? " partition" : " partitions");
   }
 }

@@ -2,7 +2,7 @@ package org.logdiff.analysis.advice.repair;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /**
  * The test of an answer on control keys, whose fate is known. An answer that is wrong about one of

@@ -2,6 +2,7 @@ package org.logdiff.analysis.advice.repair;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.format.privacy.Shown;
 
 /** A file or an answer cannot be used. The message says why, in whole sentences. */
@@ -17,6 +18,6 @@ public class BadInput extends IOException {
   }
 
   static String keys(long count) {
-    return count + (count == 1 ? " key" : " keys");
+    return Figures.count(count, "key");
   }
 }

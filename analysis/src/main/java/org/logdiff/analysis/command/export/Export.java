@@ -20,9 +20,10 @@ import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.evidence.replica.UnreadFiles;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -315,8 +316,7 @@ public final class Export implements Closeable {
       notes.add(
           new NotExamined(
               null,
-              supersededElsewhere
-                  + (supersededElsewhere == 1 ? " record" : " records")
+              Figures.count(supersededElsewhere, "record")
                   + " that compaction has removed from another replica",
               "left out, because the topic may still be compacted. If it is not, add --config cleanup.policy=delete",
               false));

@@ -12,8 +12,8 @@ import org.logdiff.analysis.diagnosis.check.start.RaftLog;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.node.NodeFile;
 import org.logdiff.analysis.evidence.replica.intake.SameNode;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 

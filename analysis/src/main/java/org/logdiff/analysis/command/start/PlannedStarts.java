@@ -34,6 +34,7 @@ import org.logdiff.analysis.diagnosis.check.start.StartFindings;
 import org.logdiff.analysis.diagnosis.check.start.TopicIdsLeftOut;
 import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
@@ -256,7 +257,7 @@ final class PlannedStarts {
                   new Hazard(
                       Hazard.Cause.PARTITIONS_NOT_GIVEN,
                       logDir,
-                      absent + (absent == 1 ? " partition" : " partitions")));
+                      Figures.count(absent, "partition")));
       add(Assessment.LOG_DIR, broker, logDir, finding.stream().toList(), Placement.UNKNOWN, found);
     }
     return found;

@@ -25,7 +25,6 @@ import org.logdiff.analysis.diagnosis.cleaner.PassListener;
 import org.logdiff.analysis.diagnosis.cleaner.PassResult;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerSettings;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
@@ -37,6 +36,7 @@ import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.format.message.InternalTopic;
 
@@ -160,10 +160,10 @@ final class CompactionAccount {
       long written = log.logEndOffset() - log.logStartOffset();
       if (records.get().count() - records.get().superseded() >= written * 0.99) {
         uniqueKeys(
-            "Only %,d of %s are superseded"
+            "Only %s of %s are superseded"
                 .formatted(
-                    records.get().superseded(),
-                    Figures.count(records.get().count(), "record", "records")));
+                    Figures.number(records.get().superseded()),
+                    Figures.count(records.get().count(), "record")));
       }
     }
   }
@@ -332,8 +332,7 @@ final class CompactionAccount {
         && (left[0] == 0 || next[0] >= cleanedTo)
         && next[0] - first >= TELLING_RECORDS) {
       uniqueKeys(
-          "Compaction has removed none of the first "
-              + Figures.count(next[0] - first, "record", "records"));
+          "Compaction has removed none of the first " + Figures.count(next[0] - first, "record"));
     }
   }
 

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.evidence.replica.AtStart;
 import org.logdiff.analysis.evidence.replica.Unreadable;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LeftoverSuffix;
@@ -179,7 +179,7 @@ final class FileAccounts {
         new Obstacle(
             Kind.LEFTOVER_FILES,
             bytes,
-            Figures.count(files.size(), "file", "files")
+            Figures.count(files.size(), "file")
                 + " ending in "
                 + Words.or(suffixes)
                 + (files.size() == 1 ? " is" : " are")

@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** Settings of retention that do not do what people expect of them. */
 final class MistakenSettings {
@@ -50,10 +50,10 @@ final class MistakenSettings {
         new Obstacle(
             Kind.RETENTION_IGNORED,
             bytes,
-            Words.and(set.stream().map(Figures::setting).toList())
+            Words.and(set.stream().map(ConfigValue::readable).toList())
                 + (set.size() == 1 ? " has" : " have")
                 + " no effect with "
-                + Figures.setting(limits.policy())
+                + limits.policy().readable()
                 + ".",
             "The last value of each key stays until a tombstone deletes it.",
             Stream.concat(set.stream(), Stream.of(limits.policy())).toArray(ConfigValue[]::new)));
@@ -112,7 +112,7 @@ final class MistakenSettings {
             Kind.RETENTION_BYTES_PER_PARTITION,
             log.bytes(due, log.count()) - share,
             "%s is a limit for each of the %d partitions, not for the topic, which has %s on this broker."
-                .formatted(Figures.setting(limits.size()), partitions, Figures.bytes(topicBytes)),
+                .formatted(limits.size().readable(), partitions, Figures.bytes(topicBytes)),
             "A partition loses its oldest segment only when the rest still reaches the limit.",
             limits.size()));
     if (going > due && limits.size().isKnown() && limits.isUpToDate() && share > 0) {

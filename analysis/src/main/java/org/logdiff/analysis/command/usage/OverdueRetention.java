@@ -7,8 +7,6 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
@@ -16,7 +14,9 @@ import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.witness.ConfigSetting;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 
 /**
  * Segments that a running broker should have deleted long ago. A broker checks retention 30 seconds
@@ -76,8 +76,8 @@ final class OverdueRetention {
         "%s beyond %s, the oldest since %s, although the broker was running %s later."
             .formatted(
                 Figures.count(due, "segment is", "segments are"),
-                Words.or(limits.limits().stream().map(Figures::setting).toList()),
-                UtcTime.of(dueMs.getAsLong()),
+                Words.or(limits.limits().stream().map(ConfigValue::readable).toList()),
+                Times.readable(dueMs.getAsLong()),
                 Figures.duration((ranMs.getAsLong() - dueMs.getAsLong()) / LONG_MS * LONG_MS));
     account.add(
         new Obstacle(

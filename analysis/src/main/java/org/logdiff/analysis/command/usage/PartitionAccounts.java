@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerConfig;
 import org.logdiff.analysis.diagnosis.cleaner.LogStateReader;
 import org.logdiff.analysis.diagnosis.cleaner.ProducerStates;
@@ -33,6 +32,7 @@ import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
@@ -114,7 +114,7 @@ final class PartitionAccounts {
     }
     String doubt = null;
     if (!metadata.isReadToTheEnd() && metadata.lastRecordMs() < survey.lastRunMs() - TORN_END_MS) {
-      doubt = "the metadata log can be read only up to " + UtcTime.of(metadata.lastRecordMs());
+      doubt = "the metadata log can be read only up to " + Times.readable(metadata.lastRecordMs());
     } else if (places.stream().anyMatch(place -> hasOtherId(view, place, known.get().topicId()))) {
       doubt = "a directory has another topic id than the topic in the metadata log";
     }

@@ -11,8 +11,7 @@ import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.command.usage.DirectoryUsage.Expiry;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.Ages;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
@@ -20,7 +19,9 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.SegmentRoll;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** What of a replica lies beyond its retention, why it is still there, and when it goes. */
 final class RetentionAccount {
@@ -138,9 +139,9 @@ final class RetentionAccount {
               Kind.NO_RETENTION,
               log.bytes(due, log.count()),
               "Neither "
-                  + Figures.setting(limits.time())
+                  + limits.time().readable()
                   + " nor "
-                  + Figures.setting(limits.size())
+                  + limits.size().readable()
                   + " sets a limit.",
               "Records stay until a client deletes them.",
               limits.time(),
@@ -196,7 +197,7 @@ final class RetentionAccount {
                 ? segments + " below the log start offset."
                 : segments
                     + " beyond "
-                    + Words.or(limits.limits().stream().map(Figures::setting).toList())
+                    + Words.or(limits.limits().stream().map(ConfigValue::readable).toList())
                     + ".",
             "The next retention check deletes that."
                 + (isLongDue && !limits.time().isKnown()
@@ -243,11 +244,11 @@ final class RetentionAccount {
             "The segment at offset %d has %s%s so %s deletes neither it nor any later one."
                 .formatted(
                     log.baseOffset(newest),
-                    Figures.age(newestMs, log.stampedMs(newest) >= 0),
+                    Ages.basis(newestMs, log.stampedMs(newest) >= 0),
                     how,
-                    Figures.setting(limits.time())),
+                    limits.time().readable()),
             untilMs.isPresent()
-                ? "They stay until " + UtcTime.of(untilMs.getAsLong()) + "."
+                ? "They stay until " + Times.readable(untilMs.getAsLong()) + "."
                 : "They stay for ever.",
             limits.time())
         .at(log.baseOffset(newest))
@@ -309,12 +310,11 @@ final class RetentionAccount {
   private void withinSegment(long held) throws IOException {
     boolean isActive = head == log.active();
     OptionalLong untilMs = rule.oldFromMs(log.largestTimestampMs(head));
-    String goes = untilMs.isPresent() ? "at " + UtcTime.of(untilMs.getAsLong()) : "never";
+    String goes = untilMs.isPresent() ? "at " + Times.readable(untilMs.getAsLong()) : "never";
     long firstMs = log.firstTimestampMs(head);
     String why =
         "Records that are past %s share %s with newer ones."
-            .formatted(
-                Figures.setting(limits.time()), isActive ? "the active segment" : "a segment");
+            .formatted(limits.time().readable(), isActive ? "the active segment" : "a segment");
     if (!isActive) {
       account.add(
           new Obstacle(Kind.SEGMENT_NOT_EXPIRED, held, why, "It goes " + goes + ".", limits.time())

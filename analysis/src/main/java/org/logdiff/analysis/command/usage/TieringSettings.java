@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
@@ -15,6 +13,7 @@ import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.config.TopicConfiguration.InForce;
+import org.logdiff.analysis.evidence.words.Times;
 
 /** Settings under which a tiered topic keeps its segments on the broker's disk. */
 final class TieringSettings {
@@ -53,7 +52,7 @@ final class TieringSettings {
               Kind.NO_LOCAL_RETENTION,
               bytes,
               "The topic uses tiered storage, but neither %s nor %s sets a local limit."
-                  .formatted(Figures.setting(time), Figures.setting(size)),
+                  .formatted(time.readable(), size.readable()),
               "Uploaded segments stay on the disk too, until retention.ms or retention.bytes deletes them. Set a local limit to free them.",
               time,
               size));
@@ -65,7 +64,9 @@ final class TieringSettings {
       throws IOException {
     List<InForce> history = topic.history(ConfigKey.REMOTE_LOG_COPY_DISABLE, nodeId);
     String since =
-        history.size() < 2 ? "" : " since " + UtcTime.of(history.get(history.size() - 1).fromMs());
+        history.size() < 2
+            ? ""
+            : " since " + Times.readable(history.get(history.size() - 1).fromMs());
     account.add(
         new Obstacle(
             Kind.UPLOADS_DISABLED,

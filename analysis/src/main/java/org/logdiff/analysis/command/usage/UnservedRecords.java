@@ -13,6 +13,7 @@ import org.logdiff.analysis.diagnosis.check.account.PartitionAccount;
 import org.logdiff.analysis.diagnosis.check.account.Reason.Status;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 
@@ -64,7 +65,7 @@ final class UnservedRecords {
         new Obstacle(
                 Kind.UNSERVED_RECORDS,
                 bytes,
-                Character.toUpperCase(where.charAt(0)) + where.substring(1) + ".",
+                Words.capital(where) + ".",
                 (isWanted
                         ? "The broker should serve these records, and does not."
                         : "These records may be needed.")

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.check.account.UploadHistory;
 import org.logdiff.analysis.diagnosis.check.account.UploadHistory.Attempt;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle.Kind;
 import org.logdiff.analysis.evidence.config.ConfigValue;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 
@@ -61,7 +61,7 @@ final class Uploads {
                         first.brokerId(),
                         first.startOffset(),
                         first.endOffset() - 1,
-                        UtcTime.of(first.timeMs()),
+                        Times.readable(first.timeMs()),
                         attempts.size() == 1 ? "" : " (" + attempts.size() + " attempts)",
                         Figures.duration((atMs - first.timeMs()) / 1000 * 1000)),
                 Figures.count(log.active() - from, "closed segment stays", "closed segments stay")
@@ -79,7 +79,7 @@ final class Uploads {
         Kind.NOT_UPLOADED,
         waitingBytes,
         "Segments are beyond "
-            + Words.or(limits.limits().stream().map(Figures::setting).toList())
+            + Words.or(limits.limits().stream().map(ConfigValue::readable).toList())
             + (history.uploadedEndOffset(topicId, partition).isPresent()
                 ? ", and no upload of them to tiered storage has begun."
                 : ", and the given log dirs have no entry about them in __remote_log_metadata; give other brokers with --beside."),

@@ -3,7 +3,8 @@ package org.logdiff.analysis.diagnosis.assess;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Premises;
 
 /**
@@ -54,6 +55,6 @@ public enum PastFact {
   public static String period(Premises.Inquiry inquiry) {
     return inquiry.sinceMs() == null
         ? "since the topic was created"
-        : "since " + UtcTime.of(inquiry.sinceMs());
+        : "since " + Times.readable(inquiry.sinceMs());
   }
 }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.MetadataLogEnd;
@@ -19,6 +18,7 @@ import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.evidence.witness.BrokerEvent;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 
@@ -128,7 +128,7 @@ public final class LeadershipClaims {
                     Contradiction.brief(led.at().sighting().file().getParent()),
                     node,
                     led.leaderEpoch(),
-                    UtcTime.of(led.timestampMs()),
+                    Times.readable(led.timestampMs()),
                     Contradiction.brief(replica.directory()),
                     known,
                     replica.logEndOffset()));
@@ -203,8 +203,8 @@ public final class LeadershipClaims {
                 .formatted(
                     Contradiction.brief(alive.at().sighting().file().getParent()),
                     node,
-                    UtcTime.of(alive.timestampMs()),
-                    UtcTime.of(copiedMs)));
+                    Times.readable(alive.timestampMs()),
+                    Times.readable(copiedMs)));
   }
 
   private synchronized long metadataEndMs(LogDir logDir) throws IOException {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -12,6 +11,7 @@ import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.evidence.witness.RecordPoint;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -108,8 +108,8 @@ record MetadataAge(LogWitnesses log) {
                 "a broker had written offset %d by %s, but the topic was created at %s"
                     .formatted(
                         header.baseOffset(),
-                        UtcTime.of(writtenMs),
-                        UtcTime.of(created.timestampMs())),
+                        Times.readable(writtenMs),
+                        Times.readable(created.timestampMs())),
                 true));
       }
       offset = Math.max(offset + 1, header.nextOffset());

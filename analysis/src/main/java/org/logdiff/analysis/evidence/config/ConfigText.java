@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.config.ConfigScope.Level;
 import org.logdiff.analysis.evidence.config.node.NodeFile;
-import org.logdiff.analysis.evidence.replica.request.NearestNames;
+import org.logdiff.analysis.evidence.words.NearestNames;
 
 /**
  * Configuration in a text of any kind that people have at hand: {@code server.properties}, what

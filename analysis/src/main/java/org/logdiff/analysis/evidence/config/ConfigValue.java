@@ -3,6 +3,7 @@ package org.logdiff.analysis.evidence.config;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.evidence.witness.ConfigSetting;
+import org.logdiff.analysis.evidence.words.Figures;
 
 /**
  * A configuration's value and where it is from.
@@ -119,5 +120,17 @@ public record ConfigValue(
       case REPORTED -> "as the broker reported it" + unless;
       case CLEANER_CHECKPOINT -> "inferred from cleaner-offset-checkpoint";
     };
+  }
+
+  /** As in {@code segment.ms (7 d, assumed)}: a default is never stated as a fact. */
+  public String readable() {
+    String name = key.kafkaName();
+    String shown = text();
+    if (name.endsWith(".ms") && asLong() >= 0) {
+      shown = Figures.duration(asLong());
+    } else if ((name.endsWith(".bytes") || name.endsWith(".size")) && asLong() >= 0) {
+      shown = Figures.bytes(asLong());
+    }
+    return name + " (" + shown + (isKnown() ? ")" : ", assumed)");
   }
 }

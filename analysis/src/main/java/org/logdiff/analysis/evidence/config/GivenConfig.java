@@ -26,8 +26,8 @@ import org.logdiff.analysis.evidence.fetched.FetchedCluster;
 import org.logdiff.analysis.evidence.fetched.ObservedHistory;
 import org.logdiff.analysis.evidence.replica.identity.ReplicaIdentities;
 import org.logdiff.analysis.evidence.replica.intake.ForeignDescription;
-import org.logdiff.analysis.evidence.replica.request.NearestNames;
 import org.logdiff.analysis.evidence.witness.TopicConfigSynonyms;
+import org.logdiff.analysis.evidence.words.NearestNames;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -3,9 +3,9 @@ package org.logdiff.analysis.evidence.replica;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Words;
 
 /** Says what an answer had to do without, for the commands that show no {@link Coverage}. */
 public final class UnknownEvidence {

@@ -14,9 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Causes;
@@ -130,7 +131,7 @@ final class FindingsByCause {
       HtmlWriter html, FindingArticle article, KeyLine keys, List<PlacedFinding> others, long count)
       throws IOException {
     html.begin("details", "class", "similar")
-        .element("summary", Phrases.count(count, "similar finding", "similar findings"));
+        .element("summary", Figures.count(count, "similar finding"));
     List<PlacedFinding> listed =
         others.stream().filter(placed -> numbers.containsKey(placed.finding())).toList();
     int proven = provesAll ? Math.max(0, Math.min(listed.size(), MOST_PROOFS - proofs)) : 0;
@@ -148,7 +149,7 @@ final class FindingsByCause {
     }
     if (listed.size() < count) {
       html.note(
-          Phrases.count(count - listed.size(), "more finding is", "more findings are")
+          Figures.count(count - listed.size(), "more finding is", "more findings are")
               + " not listed; --json lists them, and --keys their keys.");
     }
     html.endLine();

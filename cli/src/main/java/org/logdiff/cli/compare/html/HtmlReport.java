@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
@@ -27,7 +29,6 @@ import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * A comparison as one page for a browser. It needs no network and no script; a policy in it forbids
@@ -268,7 +269,7 @@ public final class HtmlReport {
   private static void more(HtmlWriter html, int number, String one, String many)
       throws IOException {
     if (number > 0) {
-      String what = Phrases.count(number, "more " + one + " is", "more " + many + " are");
+      String what = Figures.count(number, "more " + one + " is", "more " + many + " are");
       html.element("p", what + " not listed.", "class", "note");
     }
   }

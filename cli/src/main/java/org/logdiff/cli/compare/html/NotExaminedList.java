@@ -2,9 +2,9 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.cli.output.html.HtmlWriter;
-import org.logdiff.cli.output.text.Phrases;
 
 /** What was not examined and why: silence never reads as health. */
 final class NotExaminedList {
@@ -51,7 +51,7 @@ final class NotExaminedList {
     if (gaps.size() > MOST) {
       html.element(
           "p",
-          Phrases.count(gaps.size() - MOST, "more is", "more are")
+          Figures.count(gaps.size() - MOST, "more is", "more are")
               + " not listed; the JSON has all.",
           "class",
           "note");

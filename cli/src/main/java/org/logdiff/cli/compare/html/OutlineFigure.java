@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionOutline;
@@ -14,7 +15,6 @@ import org.logdiff.analysis.report.PartitionOutline.ReplicaOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
-import org.logdiff.cli.output.text.Phrases;
 
 /** The replicas of a partition side by side, by offset: a track for each, one scale for all. */
 final class OutlineFigure {
@@ -90,7 +90,7 @@ final class OutlineFigure {
       facts.add("an open transaction holds the LSO at " + summary.lastStableOffset());
     }
     if (summary.damagedBytes() > 0) {
-      facts.add(Phrases.count(summary.damagedBytes(), "byte", "bytes") + " damaged");
+      facts.add(Figures.count(summary.damagedBytes(), "byte") + " damaged");
     }
     if (replica.segmentsNotListed() > 0) {
       facts.add("the first " + replica.segmentsNotListed() + " segments not drawn");

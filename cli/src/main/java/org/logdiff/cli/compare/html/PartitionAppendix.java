@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
@@ -15,7 +17,6 @@ import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ReplicaProperty;
-import org.logdiff.cli.output.text.Times;
 
 /** The folded end of a partition's section: its offsets, transactions, configuration and files. */
 final class PartitionAppendix {
@@ -80,7 +81,7 @@ final class PartitionAppendix {
     long more = transactions.notListed() + all.size() - shown.size();
     if (more > 0) {
       html.note(
-          Phrases.count(more, "more transaction is", "more transactions are") + " not listed.");
+          Figures.count(more, "more transaction is", "more transactions are") + " not listed.");
     }
   }
 
@@ -153,7 +154,7 @@ final class PartitionAppendix {
     html.element("h3", "Files examined");
     html.element(
         "p",
-        Phrases.count(files.size(), "file", "files")
+        Figures.count(files.size(), "file")
             + (changed == 0
                 ? "; none changed while they were read."
                 : "; " + changed + " changed while they were read."));
@@ -162,7 +163,7 @@ final class PartitionAppendix {
       html.begin("li").element("code", file.path().toString());
       html.text(
           " "
-              + Phrases.count(file.sizeBytes(), "byte", "bytes")
+              + Figures.count(file.sizeBytes(), "byte")
               + ", "
               + Times.of(file.lastModifiedMs())
               + (file.firstOffset() == null

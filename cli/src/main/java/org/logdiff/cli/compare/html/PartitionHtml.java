@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.ReaderLines;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** Writes the summary of one partition as a section of the page, with its picture and timeline. */
 final class PartitionHtml {
@@ -41,7 +43,7 @@ final class PartitionHtml {
     }
     article.impacts(summary);
     html.element(
-        "p", Phrases.capital(String.join(", ", summary.particulars())) + ".", "class", "extent");
+        "p", Words.capital(String.join(", ", summary.particulars())) + ".", "class", "extent");
     findingLinks(summary, shown);
     new TimelineSection(html).write(partition, shown);
     if (summary.readers().isPresent()) {
@@ -78,7 +80,7 @@ final class PartitionHtml {
           "p",
           known == 0
               ? "No findings."
-              : "No findings except " + Phrases.count(known, "known one", "known ones") + ".");
+              : "No findings except " + Figures.count(known, "known one") + ".");
       return;
     }
     html.begin("p").text("Findings:");

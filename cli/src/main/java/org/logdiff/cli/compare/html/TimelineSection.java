@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionTimeline;
 import org.logdiff.analysis.report.PartitionTimeline.Moment;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.html.HtmlWriter;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.Times;
 
 /** When it happened, as far as the logs tell: a line for each moment, in their order. */
 final class TimelineSection {
@@ -60,7 +60,7 @@ final class TimelineSection {
     if (all.size() > shown.size()) {
       html.element(
           "p",
-          Phrases.count(all.size() - shown.size(), "later event is", "later events are")
+          Figures.count(all.size() - shown.size(), "later event is", "later events are")
               + " not shown.",
           "class",
           "note");

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -39,7 +39,7 @@ public final class JsonSize {
         ? Optional.empty()
         : Optional.of(
             "--json will write about %s, for %s. --incident FILE has one entry for each loss instead, and --max-keys N lists fewer keys."
-                .formatted(Figures.bytes(bytes), Figures.count(findings, "finding", "findings")));
+                .formatted(Figures.bytes(bytes), Figures.count(findings, "finding")));
   }
 
   /** Of the findings, which are nearly all of a large file. */

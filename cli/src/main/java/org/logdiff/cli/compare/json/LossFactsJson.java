@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.compare.summary.Loss;
 import org.logdiff.cli.compare.summary.LossWords;
@@ -14,7 +15,6 @@ import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.PlacedFinding;
-import org.logdiff.cli.output.text.Times;
 
 /** A {@link Loss} as both JSON documents have it, with all that a ticket asks for. */
 record LossFactsJson(

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.cli.output.json.ExhibitJson;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * What somebody has seen and noted in a shell.

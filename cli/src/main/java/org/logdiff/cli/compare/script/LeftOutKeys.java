@@ -13,11 +13,11 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.output.key.KeyArgument;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.Bytes;
 
 /** The keys of a partition on which the replicas differ, and for which no tombstone is written. */
@@ -83,10 +83,7 @@ final class LeftOutKeys {
             (why, keys) ->
                 omissions.add(
                     "%s of %s, since %s. See the plan in the comments of this script."
-                        .formatted(
-                            Phrases.count(keys.size(), "key", "keys"),
-                            partition.partition(),
-                            why)));
+                        .formatted(Figures.count(keys.size(), "key"), partition.partition(), why)));
     if (partition.hasUnlistedFindings()) {
       omissions.add(PlanScript.unlisted(partition));
     }

@@ -13,8 +13,8 @@ import org.logdiff.analysis.advice.plan.NeededFact;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.output.json.ToolJson;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.step.Messages;
 import org.logdiff.cli.writer.Row;
 import org.logdiff.format.TopicPartition;
@@ -40,8 +40,7 @@ public final class MisdirectedScript {
   public ScriptedKeys render(List<KeyAnswer> answers, Appendable out) throws IOException {
     answers.forEach(this::add);
     List<String> omissions = new ArrayList<>();
-    leftOut.forEach(
-        (why, count) -> omissions.add(Phrases.count(count, "value", "values") + " of " + why));
+    leftOut.forEach((why, count) -> omissions.add(Figures.count(count, "value") + " of " + why));
     ScriptText script = new ScriptText(out);
     script.comment(
         "Deletes values that misdirected tombstones may have left behind, if their owner confirms them. Made by %s %s."

@@ -11,7 +11,7 @@ import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The repairs that are left on a cluster that refuses reassignments. */
 final class OtherWays {

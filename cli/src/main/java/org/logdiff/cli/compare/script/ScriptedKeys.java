@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.analysis.evidence.words.Figures;
 
 /** How many keys a script has tombstones for, and how many it leaves out. */
 public final class ScriptedKeys {
@@ -47,7 +47,7 @@ public final class ScriptedKeys {
         "the script leaves out %s of %s%s. See its comments."
             .formatted(
                 leftOut,
-                Phrases.count(leftOut + listed, "key", "keys"),
+                Figures.count(leftOut + listed, "key"),
                 (reasons.size() == 1 ? ", " : ": ") + String.join("; ", reasons)));
   }
 }

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.ImpactRuns;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NotExamined;
@@ -20,7 +23,6 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Causes;
@@ -34,7 +36,6 @@ import org.logdiff.cli.output.text.QuorumLines;
 import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.live.state.StateSummary;
 
 /** A comparison in sentences: its first screen, and a summary of each partition. */
@@ -320,7 +321,7 @@ public final class ComparisonSummary {
           + missing
           + "."
           + (unwell.isEmpty() && verdict == Verdict.CONSISTENT
-              ? " " + Phrases.capital(summaries.get(0).extent()) + "."
+              ? " " + Words.capital(summaries.get(0).extent()) + "."
               : consequence);
     }
     long open = partitions.stream().filter(each -> each.verdict() == Verdict.UNDETERMINED).count();
@@ -343,7 +344,7 @@ public final class ComparisonSummary {
             ? remarks
                 + missing
                 + ". "
-                + Phrases.count(partitions.size(), "partition", "partitions")
+                + Figures.count(partitions.size(), "partition")
                 + " compared."
             : (namesPartitions
                     ? " in " + affected + " of " + partitions.size() + " partitions"
@@ -409,7 +410,7 @@ public final class ComparisonSummary {
     long count = unwell.stream().mapToLong(each -> each.background().impacts().size()).sum();
     if (count > points.size()) {
       hints.add(
-          Phrases.count(count - points.size(), "more effect", "more effects")
+          Figures.count(count - points.size(), "more effect")
               + (isAboveProof ? " below" : " with --verbose"));
     }
     if (hidesNames) {

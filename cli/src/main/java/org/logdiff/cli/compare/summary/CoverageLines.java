@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Phrases;
 
 /** What a verdict rests on, for its first lines: in text, page and Markdown alike. */

@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Room;
 
@@ -35,7 +36,7 @@ record ElectionLines(ComparisonReport report) {
     long count = offline().count();
     return count == 0
         ? ""
-        : " " + Phrases.count(count, "partition has", "partitions have") + " no leader.";
+        : " " + Figures.count(count, "partition has", "partitions have") + " no leader.";
   }
 
   /** The offline partitions, the brokers that they need, and the price of doing without those. */
@@ -101,7 +102,7 @@ record ElectionLines(ComparisonReport report) {
             + (losses.size() == 1
                 ? "."
                 : ", and records of "
-                    + Phrases.count(losses.size() - 1, "more partition.", "more partitions.")));
+                    + Figures.count(losses.size() - 1, "more partition.", "more partitions.")));
   }
 
   /** Copies of running brokers look the same as these, so only {@code start} calls it a fault. */

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Symptom;
@@ -75,7 +75,7 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
   public Optional<String> rest() {
     return Optional.of(
             "--verbose has "
-                + Phrases.count(
+                + Figures.count(
                     others,
                     "more missing tombstone or marker.",
                     "more missing tombstones or markers."))

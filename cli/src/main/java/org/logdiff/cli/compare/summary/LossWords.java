@@ -12,16 +12,16 @@ import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.evidence.replica.BrokerId;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.OutcomeWords;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.Symptom;
-import org.logdiff.cli.output.text.Times;
 
 /** Puts a {@link Loss} into words: the records that are missing, and the effect of that. */
 public final class LossWords {
@@ -83,7 +83,7 @@ public final class LossWords {
     if (isOnAllReplicas()) {
       return loss.first().finding().effects().stream()
               .findFirst()
-              .map(effect -> Phrases.capital(effect.statement()))
+              .map(effect -> Words.capital(effect.statement()))
               .orElse("The effect is unknown")
           + (lostKeys.count() == 0 ? "." : " (" + keysInShort() + ").");
     }
@@ -103,7 +103,7 @@ public final class LossWords {
   }
 
   private String capital(String sentence) {
-    return beginsWithDirectory(sentence) ? sentence : Phrases.capital(sentence);
+    return beginsWithDirectory(sentence) ? sentence : Words.capital(sentence);
   }
 
   /** The name of a directory keeps its case. */
@@ -353,7 +353,7 @@ public final class LossWords {
   /** A list of hashes tells a reader nothing, so hidden keys are only counted. */
   private String keysInShort() {
     return hidesKeys()
-        ? atLeast(lostKeys.isCountExact()) + Phrases.count(lostKeys.count(), "key", "keys")
+        ? atLeast(lostKeys.isCountExact()) + Figures.count(lostKeys.count(), "key")
         : keyNames();
   }
 

@@ -7,11 +7,11 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.text.PlacedFinding;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.output.text.WrittenTimes;
 
 /** Names the files that were not given, and that can sharpen the answer about some losses. */

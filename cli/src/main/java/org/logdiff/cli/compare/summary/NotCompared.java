@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.UnseenReplicas;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.output.text.Phrases;
 
 /**
  * The replicas that a verdict does not cover, for the line that has the verdict.
@@ -69,7 +69,7 @@ public record NotCompared(
             .sorted()
             .toList();
     if (nodes.isEmpty()) {
-      return Phrases.count(count(), "replica was", "replicas were") + " not compared";
+      return Figures.count(count(), "replica was", "replicas were") + " not compared";
     }
     if (partitions.stream()
         .flatMap(each -> each.replicas().stream())
@@ -77,7 +77,7 @@ public record NotCompared(
       return "Some replicas on " + brokers(nodes) + " were not compared";
     }
     boolean isOne = nodes.size() == 1;
-    return Phrases.capital(brokers(nodes))
+    return Words.capital(brokers(nodes))
         + (isOne ? " was" : " were")
         + " not compared"
         + reasonToCompare(verdict, isOne);

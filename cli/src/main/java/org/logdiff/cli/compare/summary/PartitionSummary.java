@@ -17,6 +17,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.ImpactRuns;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
@@ -199,11 +200,11 @@ public final class PartitionSummary {
   static List<String> findingsLeftOut(long known, long unlisted) {
     List<String> sentences = new ArrayList<>();
     if (known > 0) {
-      sentences.add(Phrases.count(known, "known finding is", "known findings are") + " not shown.");
+      sentences.add(Figures.count(known, "known finding is", "known findings are") + " not shown.");
     }
     if (unlisted > 0) {
       sentences.add(
-          Phrases.count(unlisted, "more finding is", "more findings are") + " not listed.");
+          Figures.count(unlisted, "more finding is", "more findings are") + " not listed.");
     }
     return sentences;
   }
@@ -212,7 +213,7 @@ public final class PartitionSummary {
   public String extent() {
     String replicas =
         (report.background().coverage().isTiered() ? "tiered storage, " : "")
-            + Phrases.count(report.replicas().size(), "replica", "replicas");
+            + Figures.count(report.replicas().size(), "replica");
     if (report.compared() != null) {
       OffsetRange compared = report.compared();
       long lastStart =
@@ -235,7 +236,7 @@ public final class PartitionSummary {
 
   /** The extent with the size of the replicas, and the topic id if it is known. */
   public List<String> particulars() {
-    String extent = extent() + ", " + Phrases.count(bytes(), "byte", "bytes");
+    String extent = extent() + ", " + Figures.count(bytes(), "byte");
     return report.topicId() == null
         ? List.of(extent)
         : List.of(extent, "topic id " + report.topicId());
@@ -274,11 +275,11 @@ public final class PartitionSummary {
 
   private static String heldBack(ReplicaSummary replica) {
     BeyondStable beyond = replica.beyondStable();
-    return Phrases.count(beyond.records(), "record", "records")
+    return Figures.count(beyond.records(), "record")
         + " in "
-        + Phrases.count(beyond.batches(), "batch", "batches")
+        + Figures.count(beyond.batches(), "batch", "batches")
         + ", "
-        + Phrases.count(beyond.bytes(), "byte", "bytes")
+        + Figures.count(beyond.bytes(), "byte")
         + ", are held back behind the LSO at "
         + replica.lastStableOffset();
   }

@@ -13,9 +13,9 @@ import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.RemovedValues;
@@ -199,7 +199,7 @@ public record PartitionTable(List<Line> lines) {
   }
 
   private static String count(long count, boolean isExact, String name) {
-    return isExact ? Phrases.count(count, name, name + "s") : count + "+ " + name + "s";
+    return isExact ? Figures.count(count, name) : count + "+ " + name + "s";
   }
 
   private static String mark(boolean isProven) {

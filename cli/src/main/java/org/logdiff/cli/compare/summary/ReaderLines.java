@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Room;
 
 /** Which groups have read what is wrong in a partition. */

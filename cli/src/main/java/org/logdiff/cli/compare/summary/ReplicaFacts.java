@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.compare.summary.PartitionSummary.Fact;
 
 /** Puts the assessed states of a partition's replicas into words, the gravest state first. */

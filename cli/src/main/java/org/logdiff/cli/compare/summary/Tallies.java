@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Verdict;
@@ -22,7 +23,7 @@ public final class Tallies {
     String tally =
         Phrases.tally(
             partitions.stream().flatMap(partition -> partition.findings().stream()).toList());
-    return Phrases.count(partitions.size(), "partition", "partitions")
+    return Figures.count(partitions.size(), "partition")
         + ": "
         + verdicts(partitions)
         + "; "
@@ -37,9 +38,9 @@ public final class Tallies {
   /** As in {@code 3 partitions, 2 consistent, 1 inconsistent, 1 error}. */
   public static String of(TopicSummary topic) {
     List<String> parts = new ArrayList<>();
-    parts.add(Phrases.count(topic.partitions(), "partition", "partitions"));
+    parts.add(Figures.count(topic.partitions(), "partition"));
     if (topic.findingsKnown() > 0 && topic.consistent() > 0) {
-      parts.add(topic.consistent() + " without new errors");
+      parts.add(Figures.number(topic.consistent()) + " without new errors");
     } else {
       add(parts, topic.consistent(), Verdict.CONSISTENT);
     }
@@ -50,14 +51,14 @@ public final class Tallies {
       parts.add(tally);
     }
     if (topic.findingsKnown() > 0) {
-      parts.add(topic.findingsKnown() + " known");
+      parts.add(Figures.number(topic.findingsKnown()) + " known");
     }
     return String.join(", ", parts);
   }
 
   private static void add(List<String> parts, int number, Verdict verdict) {
     if (number > 0) {
-      parts.add(number + " " + Phrases.name(verdict));
+      parts.add(Figures.number(number) + " " + Phrases.name(verdict));
     }
   }
 
@@ -75,7 +76,7 @@ public final class Tallies {
                 Collectors.counting()))
         .entrySet()
         .stream()
-        .map(count -> count.getValue() + " " + count.getKey())
+        .map(count -> Figures.number(count.getValue()) + " " + count.getKey())
         .collect(Collectors.joining(", "));
   }
 }

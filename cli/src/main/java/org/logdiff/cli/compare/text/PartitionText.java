@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
@@ -73,7 +74,7 @@ final class PartitionText {
           page.blank();
           page.paragraph(
               0,
-              Phrases.count(group.count() - listed.size(), "more finding is", "more findings are")
+              Figures.count(group.count() - listed.size(), "more finding is", "more findings are")
                   + " beyond --max-keys. --keys lists all keys.");
         }
       }

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.RememberedText;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.output.text.WithoutVerdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
@@ -91,11 +92,11 @@ public final class StateText {
     int muted = state.muted().size();
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "State file: %d of %s compared in this run; %d consistent in all%s."
+        "State file: %s of %s compared in this run; %s consistent in all%s."
             .formatted(
-                state.comparedNow(),
-                Phrases.count(state.total(), "partition", "partitions"),
-                state.count(Standing.CONSISTENT) - muted,
+                Figures.number(state.comparedNow()),
+                Figures.count(state.total(), "partition"),
+                Figures.number(state.count(Standing.CONSISTENT) - muted),
                 muted == 0 ? "" : ", and " + muted + " with errors that --known mutes"));
     state
         .run()
@@ -104,10 +105,10 @@ public final class StateText {
             ms -> sentences.add("It continued the unfinished run of " + Times.readable(ms) + "."));
     state
         .oldestVerdictAgeMs()
-        .ifPresent(ms -> sentences.add("The oldest verdict is " + Times.span(ms) + " old."));
+        .ifPresent(ms -> sentences.add("The oldest verdict is " + Figures.duration(ms) + " old."));
     if (state.withOneReplica() > 0) {
       sentences.add(
-          Phrases.count(state.withOneReplica(), "further partition has", "further partitions have")
+          Figures.count(state.withOneReplica(), "further partition has", "further partitions have")
               + " only one replica.");
     }
     return String.join(" ", sentences);
@@ -116,7 +117,7 @@ public final class StateText {
   private String names(List<TopicPartition> partitions) {
     List<String> names = partitions.stream().map(Object::toString).toList();
     if (!showsNames) {
-      return Phrases.count(names.size(), "partition", "partitions");
+      return Figures.count(names.size(), "partition");
     }
     return detail == TextLength.VERBOSE ? String.join(", ", names) : Phrases.partitions(names);
   }

@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TopicSummary;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.NotCompared;
@@ -208,14 +209,13 @@ public final class TextRenderer {
       page.item(
           2,
           "not fully examined: ",
-          Phrases.count((int) open, "partition", "partitions")
-              + "; what was left out may hide a fault");
+          Figures.count((int) open, "partition") + "; what was left out may hide a fault");
     }
   }
 
   /** As in {@code foo-0 (kafka2)}: those that its errors are laid to. */
   private static String withReplicas(PartitionSummary partition) {
     List<String> wrong = partition.wrong();
-    return partition.name() + (wrong.isEmpty() ? "" : " (" + Phrases.joined(wrong) + ")");
+    return partition.name() + (wrong.isEmpty() ? "" : " (" + Words.and(wrong) + ")");
   }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.ListedPartition;
 import org.logdiff.live.ScratchSpace;
@@ -47,9 +47,9 @@ record EstimateText(Path folder, ScratchSpace scratch) {
   }
 
   private static String partitions(FetchEstimate estimate) {
-    return Figures.count(estimate.replicas(), "replica", "replicas")
+    return Figures.count(estimate.replicas(), "replica")
         + " of "
-        + Figures.count(estimate.partitions().size(), "partition", "partitions");
+        + Figures.count(estimate.partitions().size(), "partition");
   }
 
   private static String unknownSize(FetchEstimate estimate) {
@@ -68,9 +68,7 @@ record EstimateText(Path folder, ScratchSpace scratch) {
     if (!assumed.isEmpty()) {
       warnings.add(
           "This client may not read the settings of %s (%s). Such topics are fetched even if they are not compacted. To avoid that, name the topics with --topic, or add the ACL: --operation DescribeConfigs --topic '*'"
-              .formatted(
-                  Figures.count(assumed.size(), "topic", "topics"),
-                  Words.some(assumed, MOST_NAMES)));
+              .formatted(Figures.count(assumed.size(), "topic"), Words.some(assumed, MOST_NAMES)));
     }
     if (!estimate.refused().isEmpty()) {
       warnings.add(
@@ -117,9 +115,7 @@ record EstimateText(Path folder, ScratchSpace scratch) {
                     TreeMap::new,
                     Collectors.summingLong(each -> each.fetchBytes().orElse(0))));
     lines.add(
-        row(
-            "To fetch",
-            partitions(estimate) + " in " + Figures.count(topics.size(), "topic", "topics")));
+        row("To fetch", partitions(estimate) + " in " + Figures.count(topics.size(), "topic")));
     if (estimate.hasAllSizes() || estimate.isSampled()) {
       lines.add(
           row(
@@ -167,9 +163,5 @@ record EstimateText(Path folder, ScratchSpace scratch) {
 
   private static String row(String label, String value) {
     return String.format(Locale.ROOT, "%-19s%s", label + ":", value);
-  }
-
-  static String number(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
   }
 }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.FetchProgress;
@@ -124,8 +124,8 @@ final class FetchReporter implements FetchProgress {
     int partitions = estimate.partitions().size();
     return "%s of %s (%s%s)"
         .formatted(
-            EstimateText.number(Math.min(donePartitions, partitions)),
-            Figures.count(partitions, "partition", "partitions"),
+            Figures.number(Math.min(donePartitions, partitions)),
+            Figures.count(partitions, "partition"),
             Figures.bytes(doneBytes),
             estimate.hasAllSizes() ? " of " + Figures.bytes(Math.max(totalBytes, doneBytes)) : "");
   }
@@ -145,7 +145,7 @@ final class FetchReporter implements FetchProgress {
       lines.accept(
           "Fetched %s (%s) in %s."
               .formatted(
-                  Figures.count(donePartitions, "partition", "partitions"),
+                  Figures.count(donePartitions, "partition"),
                   Figures.bytes(doneBytes),
                   seconds(elapsedMs())));
     }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.input.unpack.PackedFiles;
 import org.logdiff.format.privacy.Shown;

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.StoredKey;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
-import org.logdiff.cli.output.text.Phrases;
 
 /** Lays out answers. */
 public final class AnswerRenderer {
@@ -40,7 +40,7 @@ public final class AnswerRenderer {
       page.blank();
       page.paragraph(
           0,
-          Phrases.count(answers.size() - most, "more key matches", "more keys match")
+          Figures.count(answers.size() - most, "more key matches", "more keys match")
               + ", with no graver cause. --plan has the answer for each.");
     }
   }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.HeldBack;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
@@ -16,17 +15,17 @@ import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.analysis.command.key.Write;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Explained.Outcome;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.decode.NumberKeys;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.WellFormedText;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.privacy.Shown;
@@ -385,7 +384,7 @@ public final class AnswerWords {
                   + Times.readable(tombstone.deleteHorizonMs().getAsLong())
                   + ". A pass needs new records outside the active segment."
               : "The tombstone itself stays for "
-                  + Figures.setting(topic.config().value(ConfigKey.DELETE_RETENTION_MS))
+                  + topic.config().value(ConfigKey.DELETE_RETENTION_MS).readable()
                   + " after the cleaner has first passed it.");
       RetentionRule retention = RetentionRule.of(topic.config());
       if (retention.retentionMs() >= 0 || retention.retentionBytes() >= 0) {

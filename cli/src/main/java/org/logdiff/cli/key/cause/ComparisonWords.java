@@ -8,25 +8,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.OutcomeWords;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.privacy.Shown;
@@ -217,7 +216,7 @@ public final class ComparisonWords {
     if (transaction.isLostOnAllReplicas()) {
       Finding finding = transaction.finding();
       answer.detail(
-          Phrases.capital(finding.summary())
+          Words.capital(finding.summary())
               + ", so "
               + finding.effects().get(0).statement()
               + (decidesKey ? "." : ". The key has a later record."));

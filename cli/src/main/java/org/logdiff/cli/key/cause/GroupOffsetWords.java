@@ -10,11 +10,11 @@ import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.RemovedOffset;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.Write;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 
 /**

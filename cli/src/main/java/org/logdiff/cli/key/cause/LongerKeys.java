@@ -3,7 +3,7 @@ package org.logdiff.cli.key.cause;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;

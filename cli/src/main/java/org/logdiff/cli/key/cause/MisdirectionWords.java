@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.command.key.KeyForm;
@@ -14,7 +13,8 @@ import org.logdiff.analysis.command.key.PartitionCounts.Choice;
 import org.logdiff.analysis.command.key.PartitionCounts.Fit;
 import org.logdiff.analysis.command.key.Partitioner;
 import org.logdiff.analysis.command.key.StoredKey;
-import org.logdiff.cli.output.text.Times;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.privacy.Shown;
 

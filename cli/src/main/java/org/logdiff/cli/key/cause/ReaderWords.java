@@ -5,13 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.TopicFacts;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
-import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -32,7 +31,7 @@ public final class ReaderWords {
     String none =
         "No record with this key in %s, so a consumer that starts now gets nothing for it%s"
             .formatted(
-                Phrases.count(replicas, "replica", "replicas"),
+                Figures.count(replicas, "replica"),
                 isComplete ? "" : " (as far as the records could be read)");
     if (withGaps.isEmpty()) {
       Answer answer = new Answer("no-record", Optional.empty());
@@ -114,7 +113,7 @@ public final class ReaderWords {
                         ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES)
                     .map(config::value)
                     .filter(ConfigValue::isKnown)
-                    .map(Figures::setting)
+                    .map(ConfigValue::readable)
                     .toList()));
   }
 
@@ -135,9 +134,7 @@ public final class ReaderWords {
     if (withGaps.size() > MOST_NAMED) {
       answer.detail(
           "Tombstones may also be gone from %s. Name the topic or the partition with -t or -p, or see --json."
-              .formatted(
-                  Phrases.count(
-                      withGaps.size() - MOST_NAMED, "more partition", "more partitions")));
+              .formatted(Figures.count(withGaps.size() - MOST_NAMED, "more partition")));
     }
     answer.detail(
         diagnosis.groups().isEmpty()

@@ -8,8 +8,8 @@ import org.logdiff.analysis.command.key.GroupOffset.Origin;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.command.key.Write;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.internal.OffsetCommitRecord;
 import org.logdiff.format.privacy.Shown;
 

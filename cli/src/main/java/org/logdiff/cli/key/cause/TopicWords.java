@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.TopicFacts;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.privacy.Shown;
 
@@ -36,7 +37,7 @@ public final class TopicWords {
             : values == 0
                 ? "No tombstone that is still in " + searched + " has missed a value of its key."
                 : "Misdirected tombstones may have left %s behind in %s."
-                    .formatted(Phrases.count(values, "value", "values"), searched));
+                    .formatted(Figures.count(values, "value"), searched));
     kind(
         answer, count(answers, KeyCause.TOMBSTONE_IN_OTHER_PARTITION), "went to another partition");
     kind(answer, count(answers, KeyCause.TOMBSTONE_WITH_OTHER_BYTES), "has other key bytes");
@@ -47,7 +48,7 @@ public final class TopicWords {
     if (diagnosis.movedKeys() > 0) {
       answer.detail(
           "The list leaves out %s whose tombstone has deleted a value of its own, as when a key is moved to other bytes or another partition."
-              .formatted(Phrases.count(diagnosis.movedKeys(), "key", "keys")));
+              .formatted(Figures.count(diagnosis.movedKeys(), "key")));
     }
     Map<KeyAnswer.Doubt, Long> doubts =
         answers.stream()
@@ -57,15 +58,14 @@ public final class TopicWords {
         (doubt, count) ->
             answer.detail(
                 "A script leaves out %s, because %s."
-                    .formatted(
-                        Phrases.count(count, "value", "values"), MisdirectionWords.of(doubt))));
+                    .formatted(Figures.count(count, "value"), MisdirectionWords.of(doubt))));
     long disputed =
         answers.stream().filter(each -> each.cause() == KeyCause.REPLICAS_DIFFER).count();
     if (disputed > 0) {
       answer
           .detail(
               "The replicas differ on "
-                  + Phrases.count(disputed, "key", "keys")
+                  + Figures.count(disputed, "key")
                   + " of this kind, which the list leaves out.")
           .advise(
               "Compare the replicas, and repair them first:",
@@ -96,8 +96,7 @@ public final class TopicWords {
 
   private static void kind(Answer answer, long count, String what) {
     if (count > 0) {
-      answer.detail(
-          "For %s, the tombstone %s.".formatted(Phrases.count(count, "value", "values"), what));
+      answer.detail("For %s, the tombstone %s.".formatted(Figures.count(count, "value"), what));
     }
   }
 }

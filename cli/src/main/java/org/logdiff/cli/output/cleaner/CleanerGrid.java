@@ -20,13 +20,13 @@ import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Row;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Section;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.OutcomeWords;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 
 /**

@@ -2,6 +2,7 @@ package org.logdiff.cli.output.json;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.format.layout.LogFileName;
 
 /** The command of Kafka's own tool that shows a file, ready to be pasted into a shell. */
@@ -15,15 +16,12 @@ public final class DumpCommand {
       return Optional.empty(); // it goes by the end of the name
     }
     return switch (name.kind()) {
-      case LOG -> Optional.of("kafka-dump-log.sh --print-data-log --files " + quoted(file));
+      case LOG ->
+          Optional.of(
+              "kafka-dump-log.sh --print-data-log --files " + PosixShell.word(file.toString()));
       case OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, PRODUCER_SNAPSHOT ->
-          Optional.of("kafka-dump-log.sh --files " + quoted(file));
+          Optional.of("kafka-dump-log.sh --files " + PosixShell.word(file.toString()));
       default -> Optional.empty();
     };
-  }
-
-  private static String quoted(Path file) {
-    String text = file.toString();
-    return text.matches("[A-Za-z0-9_@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

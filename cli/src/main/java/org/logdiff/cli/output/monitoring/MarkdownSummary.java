@@ -6,15 +6,14 @@ import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.BrokerMentions;
 import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.SummaryText;
 
@@ -85,8 +84,7 @@ public final class MarkdownSummary {
       list(
           text(own.heading()),
           own.rows().stream()
-              .map(
-                  row -> Phrases.capital(row.missing()) + ". " + row.effect() + " " + row.present())
+              .map(row -> Words.capital(row.missing()) + ". " + row.effect() + " " + row.present())
               .toList(),
           out);
     }

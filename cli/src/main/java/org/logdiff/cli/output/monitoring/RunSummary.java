@@ -12,6 +12,7 @@ import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
@@ -20,7 +21,6 @@ import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.output.text.NotExaminedLines;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * What {@code risk}, {@code check}, {@code start} and {@code fleet} have to tell other tools.

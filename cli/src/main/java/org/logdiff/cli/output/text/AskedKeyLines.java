@@ -14,9 +14,9 @@ import org.logdiff.analysis.advice.plan.AskedKeys;
 import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Downstream;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
-import org.logdiff.analysis.report.Words;
 
 /** The keys of a plan's question, as far as they may be shown. */
 public final class AskedKeyLines {

@@ -22,12 +22,13 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The findings of a run, by cause and the most urgent first. */
@@ -385,7 +386,7 @@ public final class Causes {
               String severity = Phrases.name(count.getKey().severity());
               return count.getKey().kind().id()
                   + " ("
-                  + Phrases.count(count.getValue(), severity, severity + "s")
+                  + Figures.count(count.getValue(), severity)
                   + ")";
             })
         .collect(Collectors.joining(", "));
@@ -467,7 +468,7 @@ public final class Causes {
         + others.iterator().next()
         + (all == 1
             ? ""
-            : " (--verbose has " + Phrases.count(all - 1, "more assumption)", "more assumptions)"));
+            : " (--verbose has " + Figures.count(all - 1, "more assumption)", "more assumptions)"));
   }
 
   /** Whether the answer rests on no assumption, and no other cause fits. */

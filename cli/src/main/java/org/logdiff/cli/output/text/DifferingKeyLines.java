@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.output.text.PartitionDifference.Kind;
 
 /**
@@ -69,11 +70,11 @@ record DifferingKeyLines(
 
   private static String counted(Kind kind, long count) {
     return switch (kind) {
-      case EXTRA -> Phrases.count(count, "extra key", "extra keys");
-      case ABSENT -> Phrases.count(count, "missing key", "missing keys");
-      case OTHER_VALUE -> Phrases.count(count, "different value", "different values");
+      case EXTRA -> Figures.count(count, "extra key");
+      case ABSENT -> Figures.count(count, "missing key");
+      case OTHER_VALUE -> Figures.count(count, "different value");
       case IN_OPEN_TRANSACTION ->
-          Phrases.count(count, "key in an open transaction", "keys in open transactions");
+          Figures.count(count, "key in an open transaction", "keys in open transactions");
     };
   }
 
@@ -90,7 +91,7 @@ record DifferingKeyLines(
     }
     List<String> words = new ArrayList<>(all.subList(0, named));
     if (named < all.size()) {
-      words.add(Phrases.count(all.size() - named, "more topic", "more topics"));
+      words.add(Figures.count(all.size() - named, "more topic"));
     }
     return Words.and(words);
   }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -68,9 +69,7 @@ public final class FindingWords {
             evidence.offset() == null ? null : "offset " + evidence.offset(),
             evidence.position() == 0 && evidence.length() == 0
                 ? null
-                : Phrases.count(evidence.length(), "byte", "bytes")
-                    + " at position "
-                    + evidence.position())
+                : Figures.count(evidence.length(), "byte") + " at position " + evidence.position())
         .filter(Objects::nonNull)
         .collect(Collectors.joining(", "));
   }

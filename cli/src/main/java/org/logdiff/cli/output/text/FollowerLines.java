@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** What a wrong replica means for the consumers that fetch from followers. */
 public final class FollowerLines {

@@ -13,8 +13,9 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
@@ -129,7 +130,7 @@ public final class IncidentAccount {
         ? Words.and(names)
         : present == Present.STUCK
             ? Words.some(names, 1)
-            : Phrases.count(names.size(), "partition", "partitions");
+            : Figures.count(names.size(), "partition");
   }
 
   /** That a replica differs, and whether it is read, is known even if its fault is not proven. */
@@ -206,7 +207,7 @@ public final class IncidentAccount {
         ? List.of()
         : List.of(
             (partitions.stream().allMatch(PartitionDifference::isCountExact) ? "" : "At least ")
-                + Phrases.count(count, "key differs.", "keys differ."));
+                + Figures.count(count, "key differs.", "keys differ."));
   }
 
   private boolean doRowsCountAllKeys() {

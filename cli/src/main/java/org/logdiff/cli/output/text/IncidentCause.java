@@ -13,9 +13,11 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
-import org.logdiff.analysis.report.Words;
 
 /**
  * Why the replicas of an {@link IncidentAccount} differ, and how far the files prove that.
@@ -138,8 +140,8 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
         + (!isProven() && !isInSome
             ? count + " of their tombstones" + (areTombstones ? "" : " or markers")
             : areTombstones
-                ? Phrases.count(count, "tombstone", "tombstones")
-                : Phrases.count(count, "tombstone or marker", "tombstones or markers"))
+                ? Figures.count(count, "tombstone")
+                : Figures.count(count, "tombstone or marker", "tombstones or markers"))
         + (isInSome ? " in " + oneOrCount(where) : "");
   }
 
@@ -213,7 +215,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
   private String notAllDeleted(List<PlacedFinding> findings) {
     List<String> names = PlacedFinding.partitions(findings);
     String proof = TooFewOffsets.proof(List.of(findings.get(0).finding())).orElseThrow();
-    return (partitions.size() == 1 ? Phrases.capital(proof) : "In " + names.get(0) + ", " + proof)
+    return (partitions.size() == 1 ? Words.capital(proof) : "In " + names.get(0) + ", " + proof)
         + (names.size() == 1
             ? ""
             : " (likewise in " + Phrases.partitions(names.subList(1, names.size())) + ")")

@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -178,7 +179,7 @@ public final class KeyLine {
 
   /** Names the schema, because two keys that differ only in their schema id are different keys. */
   private String of(Bytes bytes, DecodedField decoded) {
-    String size = Phrases.count(bytes.length(), "byte", "bytes");
+    String size = Figures.count(bytes.length(), "byte");
     if (!disclosure.shows(bytes)) {
       return size + ", " + disclosure.lineDigest(bytes) + "...";
     }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.diagnosis.transaction.health.LostOnAllFindings;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
@@ -31,7 +31,7 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph 
   public Optional<String> consequence() {
     PlacedFinding first = findings.get(0);
     if (Symptom.of(first).isPast()) {
-      return Optional.of(Phrases.capital(Symptom.of(first).words()) + ".");
+      return Optional.of(Words.capital(Symptom.of(first).words()) + ".");
     }
 
     return Optional.of(
@@ -109,7 +109,7 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph 
         + placed.sentence()
         + (id == null ? "" : " The transactional id is " + id + ".")
         + " "
-        + Phrases.capital(finding.effects().get(0).statement())
+        + Words.capital(finding.effects().get(0).statement())
         + ".";
   }
 

@@ -24,11 +24,13 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
@@ -223,9 +225,7 @@ final class MissedRecords implements CauseParagraph {
       int led = count(placed -> placed.isOnLeader() && Symptom.of(placed) == symptom);
       return Optional.of(
           Present.of(gravest).words()
-              + (led < partitions.size()
-                  ? " in " + Phrases.count(led, "partition", "partitions")
-                  : "")
+              + (led < partitions.size() ? " in " + Figures.count(led, "partition") : "")
               + ": "
               + symptom.words()
               + ".");
@@ -421,7 +421,7 @@ final class MissedRecords implements CauseParagraph {
     byName.forEach(
         (name, count) ->
             counts.add(
-                Phrases.count(count, name, name + "s")
+                Figures.count(count, name)
                     + (meaning == KindMeaning.MISSED && name.equals(ANY_MARKER_NAME)
                         ? " of unknown outcome"
                         : "")));
@@ -430,7 +430,7 @@ final class MissedRecords implements CauseParagraph {
             && some.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
     return (areUnlistedAmong(some) ? "at least " : "")
         + (isInDoubt
-            ? Phrases.count(PlacedFinding.count(some), "record", "records")
+            ? Figures.count(PlacedFinding.count(some), "record")
                 + " (most likely "
                 + Words.and(counts)
                 + ")"

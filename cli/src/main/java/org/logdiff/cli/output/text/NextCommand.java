@@ -3,8 +3,8 @@ package org.logdiff.cli.output.text;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.words.Command;
-import org.logdiff.analysis.advice.plan.words.PosixShell;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /**
  * The command that answers what a reader asks next, after a comparison.

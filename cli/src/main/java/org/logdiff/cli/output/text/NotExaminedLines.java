@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Words;
 
 /**
  * What was not examined, in few lines: items with one reason are one line. Those that leave the
@@ -193,7 +194,7 @@ public final class NotExaminedLines {
   public String othersInShort() {
     if (skipped.isEmpty()) {
       return "--verbose has "
-          + Phrases.count(remarks.size(), "note", "notes")
+          + Figures.count(remarks.size(), "note")
           + " on how the input was read.";
     }
     return "--verbose lists the details that were not examined"

@@ -6,6 +6,7 @@ import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 

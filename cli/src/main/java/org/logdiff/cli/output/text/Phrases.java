@@ -1,8 +1,5 @@
 package org.logdiff.cli.output.text;
 
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,12 +12,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.format.TopicPartition;
 
@@ -31,14 +29,7 @@ public final class Phrases {
 
   private static final int PARTITIONS_SHOWN = 3;
 
-  private static final DateTimeFormatter MILLISECONDS =
-      new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
-
   private Phrases() {}
-
-  public static String count(long number, String one, String many) {
-    return number + " " + (number == 1 ? one : many);
-  }
 
   public static String offsets(OffsetRange range) {
     return range.first() == range.last()
@@ -61,11 +52,6 @@ public final class Phrases {
     return range.first() == range.last()
         ? Long.toString(range.first())
         : range.first() + " to " + range.last();
-  }
-
-  /** As in {@code kafka1, kafka2 and kafka3}. */
-  public static String joined(List<String> names) {
-    return Words.and(names);
   }
 
   /**
@@ -92,7 +78,7 @@ public final class Phrases {
       }
     }
     if (left > 0) {
-      shown.add(count(left, "more partition", "more partitions"));
+      shown.add(Figures.count(left, "more partition"));
     }
     return Words.and(shown);
   }
@@ -119,13 +105,6 @@ public final class Phrases {
         ? "brokers "
             + Words.and(sorted.stream().map(name -> name.substring("broker ".length())).toList())
         : Words.and(sorted);
-  }
-
-  /** With a capital first letter. */
-  public static String capital(String words) {
-    return words.isEmpty()
-        ? words
-        : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
   }
 
   /** With a full stop, unless it has an end. */
@@ -158,11 +137,6 @@ public final class Phrases {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  /** As in {@code 2026-11-30T21:54:31.055Z}, always with milliseconds. */
-  public static String time(long epochMs) {
-    return MILLISECONDS.format(Instant.ofEpochMilli(epochMs));
-  }
-
   /** As in {@code 1 error, 2 warnings}; empty if there are no findings. */
   public static String tally(List<Finding> findings) {
     return Arrays.stream(Severity.values())
@@ -174,7 +148,7 @@ public final class Phrases {
   private static String tally(List<Finding> findings, Severity severity) {
     long number = FurtherKeys.count(findings, severity);
     String one = name(severity);
-    return number == 0 ? "" : count(number, one, one + "s");
+    return number == 0 ? "" : Figures.count(number, one);
   }
 
   public static Style style(Verdict verdict) {

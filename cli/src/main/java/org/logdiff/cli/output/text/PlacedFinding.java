@@ -15,6 +15,8 @@ import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.assess.ReplicaStates;
 import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -122,7 +124,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
     boolean isName =
         word.equals(finding.replica())
             || (assessment != null && assessment.replica(word).isPresent());
-    return Phrases.ended(isName || !word.matches("[a-z]+") ? text : Phrases.capital(text));
+    return Phrases.ended(isName || !word.matches("[a-z]+") ? text : Words.capital(text));
   }
 
   static boolean areProven(List<PlacedFinding> findings) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.MetadataCopy.Joining;
-import org.logdiff.analysis.report.Words;
 
 /** Whose metadata log is the latest, and who can be elected. */
 public final class QuorumLines {

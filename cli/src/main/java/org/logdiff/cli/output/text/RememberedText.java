@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.format.TopicPartition;
@@ -38,10 +40,10 @@ public record RememberedText(Page page, TextLength detail, boolean showsNames) {
     Gap gap = gaps.values().stream().max(Comparator.comparingLong(Gap::lengthMs)).orElseThrow();
     return "for %s between %s and %s, and the cleaners can remove a tombstone after %s"
         .formatted(
-            Times.span(gap.lengthMs()),
+            Figures.duration(gap.lengthMs()),
             Times.readable(gap.fromMs()),
             Times.readable(gap.untilMs()),
-            Times.span(gap.horizonMs()));
+            Figures.duration(gap.horizonMs()));
   }
 
   /** One group of findings in a line. */
@@ -53,7 +55,7 @@ public record RememberedText(Page page, TextLength detail, boolean showsNames) {
         + stored.id()
         + (showsNames && stored.replica() != null ? " on " + stored.replica() : "")
         + " ("
-        + Phrases.count(findings.count(), severity, severity + "s")
+        + Figures.count(findings.count(), severity)
         + ", found "
         + Times.readable(stored.firstFoundAtMs())
         + (showsNames ? ", fingerprint " + stored.fingerprint() : "")

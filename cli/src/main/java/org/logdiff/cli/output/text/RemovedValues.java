@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
+import org.logdiff.analysis.evidence.words.Figures;
 
 /**
  * The committed values that the cleaners of wrong replicas have removed because of lost markers.
@@ -52,6 +53,6 @@ public record RemovedValues(List<PlacedFinding> findings) {
     return (isProven() ? "" : "probably ")
         + "removed "
         + (isCountExact() ? "" : "at least ")
-        + Phrases.count(count(), "committed value", "committed values");
+        + Figures.count(count(), "committed value");
   }
 }

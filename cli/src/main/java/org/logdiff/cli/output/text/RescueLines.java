@@ -11,9 +11,10 @@ import org.logdiff.analysis.command.export.UnendedTransaction;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 
 /** The lines that the reports of {@code export} and {@code salvage} have in common. */
 public final class RescueLines {
@@ -120,7 +121,7 @@ public final class RescueLines {
   }
 
   public static String records(long count) {
-    return Phrases.count(count, "record", "records");
+    return Figures.count(count, "record");
   }
 
   public static String offsets(List<OffsetRange> ranges) {

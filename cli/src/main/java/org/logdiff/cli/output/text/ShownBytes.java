@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.text;
 
 import java.util.Optional;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.key.KeyDigest;
@@ -26,7 +27,7 @@ public final class ShownBytes {
 
   /** Size and hash. */
   public String hidden(Bytes bytes) {
-    return Phrases.count(bytes.length(), "byte", "bytes")
+    return Figures.count(bytes.length(), "byte")
         + " "
         + KeyDigest.of(bytes).substring(0, HASH_SHOWN)
         + "...";

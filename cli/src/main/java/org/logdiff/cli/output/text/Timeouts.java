@@ -9,6 +9,8 @@ import java.util.function.BinaryOperator;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail.Timeout;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 
 /**
  * What the coordinators' timeouts will discard, as a sentence of the headline after a space; empty
@@ -70,8 +72,7 @@ public final class Timeouts {
     String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
     String records =
         (mayBeMore ? "at least " : "")
-            + Phrases.count(
-                timeouts.stream().mapToLong(Timeout::records).sum(), "record", "records");
+            + Figures.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record");
     if (timeouts.stream().anyMatch(Timeout::hasPassed)) {
       return transactions == 1
           ? " A transaction timed out at %s. Unless its producer commits first, the coordinator aborts it as soon as it can, which discards %s."

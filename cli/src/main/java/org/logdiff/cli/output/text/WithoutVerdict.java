@@ -2,6 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
@@ -31,7 +32,7 @@ public record WithoutVerdict(Standing standing, String why, List<TopicPartition>
         of(
             state,
             Standing.TOO_OLD,
-            "Last compared more than " + Times.span(state.maxAgeMs()) + " ago (--max-age)"));
+            "Last compared more than " + Figures.duration(state.maxAgeMs()) + " ago (--max-age)"));
     return all.stream().filter(each -> !each.partitions().isEmpty()).toList();
   }
 

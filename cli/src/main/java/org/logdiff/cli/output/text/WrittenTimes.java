@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail.Period;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Finding;
 
 /**

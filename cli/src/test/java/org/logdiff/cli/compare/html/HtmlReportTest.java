@@ -23,13 +23,13 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.PageSource;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.PlacedFinding;
-import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
@@ -218,8 +218,9 @@ class HtmlReportTest {
     assertSelfContained(page);
     assertTrue(written.length() < 2_000_000, () -> written.length() + " characters");
     String text = page.getDocumentElement().getTextContent();
-    assertTrue(text.contains("20000 partitions: 19800 consistent, 200 inconsistent; 200 errors."));
-    assertTrue(text.contains("19000 more partitions are not listed."));
+    assertTrue(
+        text.contains("20,000 partitions: 19,800 consistent, 200 inconsistent; 200 errors."));
+    assertTrue(text.contains("19,000 more partitions are not listed."));
     assertTrue(text.contains("2300 more topics are not listed."));
     assertTrue(text.contains("Those without a link have no section on this page."));
     assertEquals(1, page.getElementsByTagName("article").getLength());

@@ -39,7 +39,7 @@ public final class MistakesTrial {
   /** Finds what a script says about an answer that it does not simply take. */
   public static final Pattern WARNING =
       Pattern.compile(
-          "contradicts|could not be checked|proves nothing|cannot decide|needs an approval|undecided|would stop|For \\d+ keys?,");
+          "contradicts|could not be checked|proves nothing|cannot decide|needs an approval|undecided|would stop|For [\\d,]+ keys?,");
 
   private static final Map<String, Integer> DELETED_KEYS =
       Map.of("changing", 90, "customers", 90, "later", 20, "raced", 12_000);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.Nodes;
 import org.logdiff.analysis.advice.plan.Operation;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** Advice in the making. */
 final class AdviceBuilder {
@@ -113,11 +114,8 @@ final class AdviceBuilder {
 
   private AdviceBuilder shortened(String text, String sentence) {
     return inShort(
-        capital(text), capital(sentence) + ". " + (shortTitle == null ? "" : shortTitle.caution()));
-  }
-
-  private static String capital(String text) {
-    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+        Words.capital(text),
+        Words.capital(sentence) + ". " + (shortTitle == null ? "" : shortTitle.caution()));
   }
 
   /** Says how the saved content is put back. */

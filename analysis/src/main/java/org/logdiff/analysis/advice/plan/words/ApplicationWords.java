@@ -14,8 +14,8 @@ import org.logdiff.analysis.diagnosis.assess.Application;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Downstream;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Impact;
-import org.logdiff.analysis.report.Words;
 
 /** The words for the applications that keep what they have read from a wrong replica. */
 record ApplicationWords(Subject subject) {

@@ -8,8 +8,9 @@ import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.ShortReplicas;
 import org.logdiff.analysis.advice.plan.Target;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
 /** The words for replicas that lack the beginning of the log. */

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.advice.plan.words;
 
 import java.util.List;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /**
  * Commands that remove partitions from the checkpoint files of a stopped broker's log dir. Those

@@ -32,10 +32,11 @@ import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
 /** The words for what is done to the replicas of partitions. */
@@ -444,7 +445,7 @@ record ClusterWords(Subject subject) {
         untilMs.isEmpty()
             ? ""
             : "Unless compaction is paused, the others may remove what it needs from "
-                + UtcTime.of(untilMs.getAsLong())
+                + Times.readable(untilMs.getAsLong())
                 + " on. ";
     AdviceBuilder advice =
         new AdviceBuilder("Let " + subject.broker() + " catch up with " + subject.partitions());

@@ -2,6 +2,7 @@ package org.logdiff.analysis.advice.plan.words;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /**
  * A command line to be pasted into a shell.

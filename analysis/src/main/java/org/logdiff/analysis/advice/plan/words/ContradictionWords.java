@@ -10,7 +10,8 @@ import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.invariant.MisplacedGroups;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.TopicPartition;
 
 /** The words for files that contradict each other. None of them has a record deleted. */

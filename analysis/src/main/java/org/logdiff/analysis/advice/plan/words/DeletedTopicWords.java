@@ -14,6 +14,7 @@ import org.logdiff.analysis.advice.plan.Operation;
 import org.logdiff.analysis.advice.plan.Origin;
 import org.logdiff.analysis.advice.plan.RescueStep;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /** The steps that both ways of getting a deleted topic back have in common. */
 final class DeletedTopicWords {

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.advice.plan.Directories;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** The words for moving whole partition directories. Each step names the directories. */

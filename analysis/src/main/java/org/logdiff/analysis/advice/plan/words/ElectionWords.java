@@ -5,6 +5,7 @@ import java.util.List;
 import org.logdiff.analysis.advice.plan.Operation;
 import org.logdiff.analysis.advice.plan.SafeElection;
 import org.logdiff.analysis.advice.plan.TailCopies;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words for getting a replica elected that has all committed records. */
 record ElectionWords(Subject subject) {
@@ -98,6 +99,6 @@ record ElectionWords(Subject subject) {
             ? "wait for the election in " + covered(election)
             : "elect " + leaders + " in " + covered(election) + " with an unclean election");
     String title = String.join(", ", parts) + ", and then start the others";
-    return Character.toUpperCase(title.charAt(0)) + title.substring(1);
+    return Words.capital(title);
   }
 }

@@ -9,7 +9,8 @@ import org.logdiff.analysis.advice.plan.ExportedFile.Producer;
 import org.logdiff.analysis.advice.plan.Nodes;
 import org.logdiff.analysis.advice.plan.RescueStep;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** How exported records get back into their topics. No broker has to be stopped for that. */
 final class ExportWords {

@@ -18,7 +18,8 @@ import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words for what is done to the files of a stopped broker. */
 record FileWords(Subject subject) {

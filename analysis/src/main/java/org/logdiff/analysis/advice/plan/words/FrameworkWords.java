@@ -6,7 +6,7 @@ import org.logdiff.analysis.advice.plan.ApplicationQuestion;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.Application;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words of the one question to an application whose framework's topics differ. */
 record FrameworkWords(Subject subject) {

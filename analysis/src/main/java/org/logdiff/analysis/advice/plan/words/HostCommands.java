@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.report.Finding;
 
 /**

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.RebuildBatches;
 import org.logdiff.analysis.evidence.config.CompactionPause;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.format.TopicPartition;
 
 /** Command lines for the tools of Kafka 3.x and 4.x. */

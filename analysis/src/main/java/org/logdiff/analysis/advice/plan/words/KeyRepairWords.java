@@ -9,8 +9,9 @@ import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.DifferingValues;
 import org.logdiff.analysis.diagnosis.assess.KeyRepair;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Premises;
-import org.logdiff.analysis.report.Words;
 
 /**
  * The words for saving and deciding the disputed keys. The renderers add keys and names, because

@@ -7,7 +7,7 @@ import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Downstream;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words for producing the decided keys, and for the consumers that get them as new events. */
 record KeyWriteWords(Subject subject) {

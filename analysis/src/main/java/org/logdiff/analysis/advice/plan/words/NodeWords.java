@@ -6,7 +6,8 @@ import static org.logdiff.analysis.advice.plan.Operation.Type.WAIT_UNTIL_OBSERVE
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words for what is done to a node's identity, settings and permissions. */
 record NodeWords(Subject subject) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /** The words for the steps that need the operator's judgement. */
 record NoteWords(Subject subject) {

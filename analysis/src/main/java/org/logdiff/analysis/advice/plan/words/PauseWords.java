@@ -16,6 +16,7 @@ import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /** The words for pausing and resuming compaction, and Strimzi's reconciliation around it. */
 record PauseWords(Subject subject) {

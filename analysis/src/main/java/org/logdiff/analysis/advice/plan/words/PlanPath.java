@@ -14,7 +14,7 @@ import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.advice.plan.FileAction;
 import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Plan;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /**
  * Divides a plan's advice for people: the main path has what everybody does, and the contingencies

@@ -22,7 +22,7 @@ import org.logdiff.analysis.advice.plan.RescuePlan;
 import org.logdiff.analysis.advice.plan.RescueStep;
 import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** A plan in English, with its commands. */
 public final class PlanWords {

@@ -8,7 +8,7 @@ import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** What the operator checks before an action, as a sentence. */
 final class PreconditionWords {

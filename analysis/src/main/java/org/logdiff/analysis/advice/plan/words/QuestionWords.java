@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.diagnosis.assess.PastFact;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Premises;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
 /** The words for the question with which a plan ends. No command in them contains an answer. */
@@ -122,7 +123,7 @@ public final class QuestionWords {
   private String logsStart() {
     return inquiry.sinceMs() == null
         ? "the topic's creation"
-        : "each broker's last start before " + UtcTime.of(inquiry.sinceMs());
+        : "each broker's last start before " + Times.readable(inquiry.sinceMs());
   }
 
   private AdviceBuilder askRetention(AdviceBuilder advice) {

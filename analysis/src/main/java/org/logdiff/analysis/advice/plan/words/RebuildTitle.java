@@ -4,6 +4,7 @@ import java.util.List;
 import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
+import org.logdiff.analysis.evidence.words.Figures;
 
 /**
  * The title of a rebuild. It is all that the first screen shows, so it has the step's condition.
@@ -24,7 +25,7 @@ record RebuildTitle(Subject subject) {
     return of(
         someUnproven() == 0 && !areSomeUnconfirmed()
             ? subject.partitions()
-            : "up to " + count + (count == 1 ? " partition" : " partitions"),
+            : "up to " + Figures.count(count, "partition"),
         brokers);
   }
 

@@ -43,9 +43,10 @@ import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.Placement;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.TopicPartition;
 
 /** Moving leadership, and making a replica anew from the leader. */
@@ -259,7 +260,7 @@ record RebuildWords(Subject subject) {
             .map(target -> placement(target).asOfMs())
             .filter(Objects::nonNull)
             .min(Long::compare)
-            .map(ms -> "As of " + UtcTime.of(ms) + ", ")
+            .map(ms -> "As of " + Times.readable(ms) + ", ")
             .orElse("By the description that was given, ");
     String unknown = subject.partitions(target -> !isPlaced(target));
     return (sentences.isEmpty() ? "" : asOf + String.join("; ", sentences) + ".")

@@ -5,6 +5,7 @@ import static org.logdiff.analysis.advice.plan.Operation.Type.START;
 
 import java.util.List;
 import org.logdiff.analysis.advice.plan.Directories;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.report.Finding;
 
 /** The words for getting topics back that the metadata lacks, from their directories. */

@@ -16,8 +16,8 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Words;
 
 /**
  * For each reported finding, the sentences of the steps that its partition's plan has for it. The

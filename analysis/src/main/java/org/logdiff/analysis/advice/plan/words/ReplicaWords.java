@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** Says which replicas of a partition are wrong and which are correct. */
 public record ReplicaWords(Assessment assessment) {

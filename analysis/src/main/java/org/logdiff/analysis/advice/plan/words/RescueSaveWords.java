@@ -5,6 +5,7 @@ import org.logdiff.analysis.advice.plan.ExportedFile;
 import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.RescuePlan;
 import org.logdiff.analysis.advice.plan.RescueStep;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /** The words for the saves with which a step of {@code export} or {@code salvage} begins. */
 final class RescueSaveWords {

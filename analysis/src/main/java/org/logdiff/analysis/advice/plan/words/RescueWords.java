@@ -10,9 +10,10 @@ import org.logdiff.analysis.advice.plan.Operation;
 import org.logdiff.analysis.advice.plan.Replacement;
 import org.logdiff.analysis.advice.plan.RescuePlanner;
 import org.logdiff.analysis.advice.plan.RescueStep;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Words;
 
 /** How the records of a salvaged directory get back into the cluster. */
 public final class RescueWords {

@@ -18,8 +18,9 @@ import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Words;
 
 /**
  * The words for the saves that {@code PlanReview} adds, each with the way to put its content back.

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,10 +20,11 @@ import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -463,7 +463,7 @@ final class SpaceWords {
   }
 
   private String expiredRecords() {
-    return Figures.count(sum(Relief::records), "expired record", "expired records");
+    return Figures.count(sum(Relief::records), "expired record");
   }
 
   private List<String> remarks() {
@@ -500,8 +500,10 @@ final class SpaceWords {
                 + " (frees "
                 + bytes()
                 + "; deletes up to "
-                + Figures.count(sum(Relief::records), "record", "records")
-                + String.format(Locale.ROOT, ", %,d of them not expired)", kept))
+                + Figures.count(sum(Relief::records), "record")
+                + ", "
+                + Figures.number(kept)
+                + " of them not expired)")
         .say(subject.checks(Precondition.SAME_TOPIC_ID, Precondition.RECORDS_NOT_NEEDED))
         .say(
             "To keep a copy, export them first.",
@@ -589,7 +591,7 @@ final class SpaceWords {
         : " (frees up to "
             + bytes()
             + " in "
-            + Figures.count(sum(Relief::records), "superseded record", "superseded records")
+            + Figures.count(sum(Relief::records), "superseded record")
             + ")";
   }
 
@@ -597,7 +599,7 @@ final class SpaceWords {
     return " (frees "
         + bytes()
         + "; deletes up to "
-        + Figures.count(sum(Relief::records), "record", "records")
+        + Figures.count(sum(Relief::records), "record")
         + " on this broker)";
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.Stop;
 import org.logdiff.analysis.diagnosis.assess.ClusterIsrs;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** Names the partitions that the stop of running brokers harms. */
 record StopWords(Stop stop) {

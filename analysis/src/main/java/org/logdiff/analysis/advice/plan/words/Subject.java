@@ -24,8 +24,8 @@ import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
 /**

@@ -15,7 +15,8 @@ import org.logdiff.analysis.advice.plan.TailCopies;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.MissingTail;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
 
 /**
  * The words and commands that give a stopped broker the ends of other replicas' logs.

@@ -13,7 +13,8 @@ import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.TopicPartition;
 
 /** The words for an abort or a commit by hand, and for the steps that must come before. */

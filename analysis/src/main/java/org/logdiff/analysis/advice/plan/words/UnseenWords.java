@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words for replicas that were not compared. */
 record UnseenWords(Subject subject) {

@@ -2,7 +2,7 @@ package org.logdiff.analysis.advice.plan.words;
 
 import java.util.List;
 import org.logdiff.analysis.advice.plan.Provision;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** The words for open records that a coordinator will end, with an ABORT if the time runs out. */
 record WaitingWords(Subject subject) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
@@ -93,10 +93,11 @@ final class Expiry implements RetentionRule.Segments {
             expired >= count ? Reason.RETENTION_LOWERED : Reason.RETENTION_RAISED_AGAIN,
             expired >= count
                 ? "they expire only because %s was changed to %s at %s"
-                    .formatted(differing(before, now), differing(now, before), UtcTime.of(changeMs))
+                    .formatted(
+                        differing(before, now), differing(now, before), Times.readable(changeMs))
                 : "they expired under %s, which was changed to %s at %s"
                     .formatted(
-                        differing(before, now), differing(now, before), UtcTime.of(changeMs)));
+                        differing(before, now), differing(now, before), Times.readable(changeMs)));
       }
     }
     if (expired >= count) {

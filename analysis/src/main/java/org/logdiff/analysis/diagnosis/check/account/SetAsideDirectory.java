@@ -5,13 +5,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.evidence.replica.PartitionCopy;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.evidence.witness.PartitionHistory;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -179,7 +179,7 @@ final class SetAsideDirectory {
     if (topic.isPresent() && topic.get().removed().isPresent()) {
       return entry(
           Reason.TOPIC_DELETED,
-          "the topic was deleted at " + UtcTime.of(topic.get().removed().get().timestampMs()));
+          "the topic was deleted at " + Times.readable(topic.get().removed().get().timestampMs()));
     }
     Optional<PartitionEvent> state =
         topic

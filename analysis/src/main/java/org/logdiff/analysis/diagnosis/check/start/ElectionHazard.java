@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.logdiff.analysis.diagnosis.assess.ElectionForecast;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /** A start that sets off an election after which replicas truncate, the same for all commands. */
 public final class ElectionHazard {

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.check.start;
 
 import org.logdiff.analysis.diagnosis.assess.Hazard;
-import org.logdiff.analysis.diagnosis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.OffsetRange;
 
 /** What each cause does at a start, in words. */
@@ -141,7 +141,7 @@ public final class HazardWords {
           "the start erases %s, which are still in %s: %s"
               .formatted(
                   offsets,
-                  Figures.count(hazard.details().size(), ".log.deleted file", ".log.deleted files"),
+                  Figures.count(hazard.details().size(), ".log.deleted file"),
                   hazard.seen());
       case RETENTION_LOWERED ->
           "seconds after the start, retention deletes " + offsets + ": " + hazard.seen();

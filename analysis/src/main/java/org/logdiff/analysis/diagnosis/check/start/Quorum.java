@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.KafkaUuid;
 
 /**

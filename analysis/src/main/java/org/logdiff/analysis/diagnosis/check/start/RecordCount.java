@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.evidence.replica.LogEnd;
 import org.logdiff.analysis.evidence.replica.SegmentOpener;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.SegmentCursor;
@@ -83,8 +84,7 @@ record RecordCount(
   static String total(List<RecordCount> counts) {
     long records = counts.stream().mapToLong(RecordCount::records).sum();
     return (counts.stream().allMatch(RecordCount::isExact) ? "" : "up to ")
-        + records
-        + (records == 1 ? " record" : " records");
+        + Figures.count(records, "record");
   }
 
   @Override

@@ -16,7 +16,7 @@ import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.RecordPoint;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;

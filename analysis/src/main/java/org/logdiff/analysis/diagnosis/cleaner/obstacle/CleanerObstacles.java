@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerConfig;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerProfile;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerReplay;
@@ -24,6 +23,8 @@ import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
@@ -140,7 +141,7 @@ public final class CleanerObstacles {
     long minLagMs = config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS);
     if (minLagMs > 0) {
       log.segments()
-          .forEach(segment -> Figures.after(ageMs(segment), minLagMs).ifPresent(moments::add));
+          .forEach(segment -> Ages.reachedAtMs(ageMs(segment), minLagMs).ifPresent(moments::add));
     }
     long farMs = Long.MAX_VALUE / 2;
     long overdueMs = replay.range(log, farMs).overdueMs();
@@ -168,7 +169,7 @@ public final class CleanerObstacles {
    */
   public Optional<DuePass> missedPass() throws IOException {
     return range.choice().isPass()
-        ? DuePass.missed(replica, 0, config, new Times())
+        ? DuePass.missed(replica, 0, config, new ReadTimes())
         : Optional.empty();
   }
 
@@ -214,7 +215,7 @@ public final class CleanerObstacles {
             "The open transaction of producer id %d at offset %d blocks %s."
                 .formatted(open.producerId(), open.firstOffset(), blocked),
             "Its last record has the timestamp "
-                + UtcTime.of(open.lastTimestampMs())
+                + Times.readable(open.lastTimestampMs())
                 + ". Only its marker lifts the block, but abort it only if the plan of logdiff txns --open says so.")
         .at(open.firstOffset());
   }
@@ -282,7 +283,7 @@ public final class CleanerObstacles {
         Math.max(
             LEAST_MS_UNTIL_BEHIND,
             PAUSES_UNTIL_BEHIND * config.longValue(ConfigKey.LOG_CLEANER_BACKOFF_MS));
-    return DuePass.of(replica, 0, config, new Times())
+    return DuePass.of(replica, 0, config, new ReadTimes())
         .filter(due -> atMs - due.sinceMs() > patienceMs)
         .map(
             due ->
@@ -291,7 +292,7 @@ public final class CleanerObstacles {
                         range.dirtyBytes(),
                         "Compaction has been due since %s, and has not happened: the log takes %s up to offset %d, which %s has compacted to %s."
                             .formatted(
-                                UtcTime.of(due.sinceMs()),
+                                Times.readable(due.sinceMs()),
                                 Figures.bytes(DuePass.bytesBelow(replica, ahead.get().offset())),
                                 ahead.get().offset(),
                                 ahead.get().broker(),
@@ -338,7 +339,7 @@ public final class CleanerObstacles {
     }
     String missed =
         "Compaction has been due since %s by %s, and has not happened"
-            .formatted(UtcTime.of(due.get().sinceMs()), Figures.setting(due.get().setting()));
+            .formatted(Times.readable(due.get().sinceMs()), due.get().setting().readable());
     Optional<UncleanableBatch> batch =
         UncleanableBatch.of(replica, config, SegmentCursor.ofHeaders());
     Obstacle found;
@@ -371,8 +372,8 @@ public final class CleanerObstacles {
             closedBytesFrom(pass.cleanedTo()) - closedBytesFrom(range.firstUncleanableOffset()),
             "The offset map holds %s by %s, so the next pass ends at offset %d instead of %d."
                 .formatted(
-                    Figures.count(pass.keysPerPass(), "key", "keys"),
-                    Figures.setting(buffer),
+                    Figures.count(pass.keysPerPass(), "key"),
+                    buffer.readable(),
                     pass.cleanedTo(),
                     range.firstUncleanableOffset()),
             "Another pass follows only if the rest is dirty enough. Each pass rewrites the log from its start up to the offset at which that pass ends.",
@@ -385,7 +386,8 @@ public final class CleanerObstacles {
     LogSegment young = log.segments().get(replica.segmentOf(range.stopOffset()));
     long youngMs = ageMs(young);
     boolean isPaused = CompactionPause.isPause(lag.key().kafkaName(), lag.text());
-    OptionalLong untilMs = isPaused ? OptionalLong.empty() : Figures.after(youngMs, lag.asLong());
+    OptionalLong untilMs =
+        isPaused ? OptionalLong.empty() : Ages.reachedAtMs(youngMs, lag.asLong());
     return new Obstacle(
             Kind.COMPACTION_LAG,
             closedBytesFrom(range.stopOffset()),
@@ -394,11 +396,13 @@ public final class CleanerObstacles {
                 : "Compaction stops at offset %d: that segment has %s%s, which is within %s."
                     .formatted(
                         range.firstUncleanableOffset(),
-                        Figures.age(youngMs, young.largestTimestampMs() >= 0),
+                        Ages.basis(youngMs, young.largestTimestampMs() >= 0),
                         young.largestTimestampMs() > atMs ? ", in the future" : "",
-                        Figures.setting(lag)),
+                        lag.readable()),
             untilMs.isPresent()
-                ? "The segment can be compacted from " + UtcTime.of(untilMs.getAsLong()) + " on."
+                ? "The segment can be compacted from "
+                    + Times.readable(untilMs.getAsLong())
+                    + " on."
                 : "Nothing is compacted until that setting is lowered.",
             lag)
         .at(range.firstUncleanableOffset())
@@ -411,7 +415,7 @@ public final class CleanerObstacles {
     OptionalLong passMs = nextPassMs();
     String outlook = "No dirty ratio is above 1, so nothing is compacted.";
     if (passMs.isPresent()) {
-      outlook = "The next pass comes at " + UtcTime.of(passMs.getAsLong()) + " at the latest.";
+      outlook = "The next pass comes at " + Times.readable(passMs.getAsLong()) + " at the latest.";
     } else if (ratio < 1) {
       long missingBytes =
           (long) (range.cleanBytes() * ratio / (1 - ratio)) + 1 - range.dirtyBytes();
@@ -425,7 +429,7 @@ public final class CleanerObstacles {
                 Locale.ROOT,
                 "The dirty ratio is %.2f, which is not above %s.",
                 Math.floor(range.dirtyRatio() * 100) / 100,
-                Figures.setting(least)),
+                least.readable()),
             outlook,
             least)
         .at(range.firstDirtyOffset())
@@ -469,7 +473,7 @@ public final class CleanerObstacles {
   }
 
   /** A timestamp from the future does not show that the log went on for so long. */
-  private final class Times implements SegmentTimes {
+  private final class ReadTimes implements SegmentTimes {
     private final long latestMs =
         log.segments().stream()
             .mapToLong(LogSegment::largestTimestampMs)

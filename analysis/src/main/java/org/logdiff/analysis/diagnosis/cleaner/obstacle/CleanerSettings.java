@@ -8,6 +8,7 @@ import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.words.Figures;
 
 /**
  * The broker's settings that stop or delay the cleaner for all its partitions. Source: {@code
@@ -87,7 +88,7 @@ public final class CleanerSettings {
             : new Obstacle(
                 Kind.SLOW_CLEANER,
                 range.dirtyBytes(),
-                "A pass is due, but an idle cleaner sleeps for " + Figures.setting(backoff) + ".",
+                "A pass is due, but an idle cleaner sleeps for " + backoff.readable() + ".",
                 "The pass begins when the cleaner wakes up.",
                 backoff));
   }

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.LogSegment;
 import org.logdiff.analysis.diagnosis.cleaner.LogState;
 import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
@@ -67,7 +68,7 @@ final class CompactedRetention implements RetentionRule.Segments {
           Stream.of(ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES)
               .map(config::value)
               .filter(limit -> limit.asLong() >= 0)
-              .map(Figures::setting)
+              .map(ConfigValue::readable)
               .toList();
       return Optional.of(
           new Obstacle(
@@ -91,10 +92,10 @@ final class CompactedRetention implements RetentionRule.Segments {
                 Obstacle.Kind.SEGMENT_NOT_EXPIRED,
                 bytes(later),
                 "Retention also deletes the records that compaction keeps, by %s."
-                    .formatted(Figures.setting(config.value(ConfigKey.RETENTION_MS))),
+                    .formatted(config.value(ConfigKey.RETENTION_MS).readable()),
                 isCleanerWorking
                     ? "If the segments stay as they are, it deletes %s at %s."
-                        .formatted(records(later), UtcTime.of(laterMs.getAsLong()))
+                        .formatted(records(later), Times.readable(laterMs.getAsLong()))
                     : "It deletes nothing until the cleaner works on this partition again."));
   }
 

@@ -79,7 +79,7 @@ public record RetentionRule(long retentionMs, long retentionBytes) {
   /** The first moment at which a timestamp is old; empty for never. */
   public OptionalLong oldFromMs(long timestampMs) {
     OptionalLong last =
-        retentionMs < 0 ? OptionalLong.empty() : Figures.after(timestampMs, retentionMs);
+        retentionMs < 0 ? OptionalLong.empty() : Ages.reachedAtMs(timestampMs, retentionMs);
     return last.isEmpty() ? last : OptionalLong.of(last.getAsLong() + 1);
   }
 

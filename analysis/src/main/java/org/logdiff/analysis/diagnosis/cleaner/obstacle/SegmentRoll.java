@@ -1,10 +1,10 @@
 package org.logdiff.analysis.diagnosis.cleaner.obstacle;
 
 import java.util.OptionalLong;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
+import org.logdiff.analysis.evidence.words.Times;
 
 /**
  * When the active segment is closed: only by a write, and by the timestamps of the records, not by
@@ -28,15 +28,16 @@ public record SegmentRoll(ConfigValue age, ConfigValue size) {
    * @param firstMs the timestamp of its first batch; negative for none
    */
   public String inWords(long firstMs) {
-    OptionalLong rollMs = firstMs < 0 ? OptionalLong.empty() : Figures.after(firstMs, age.asLong());
+    OptionalLong rollMs =
+        firstMs < 0 ? OptionalLong.empty() : Ages.reachedAtMs(firstMs, age.asLong());
     return "It rolls at "
-        + Figures.setting(size)
+        + size.readable()
         + (rollMs.isEmpty()
             ? ""
             : ". Because of "
-                + Figures.setting(age)
+                + age.readable()
                 + ", it also rolls at the first record with a timestamp after "
-                + UtcTime.of(rollMs.getAsLong()))
+                + Times.readable(rollMs.getAsLong()))
         + ".";
   }
 }

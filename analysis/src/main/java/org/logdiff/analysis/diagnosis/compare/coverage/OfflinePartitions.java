@@ -16,8 +16,8 @@ import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.PartitionHistory;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 

@@ -2,7 +2,8 @@ package org.logdiff.analysis.diagnosis.compare.diagnosis;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 
 /**
  * What must have gone wrong in Kafka if transactions had certain outcomes. Each event counts once.
@@ -84,8 +85,6 @@ public record Faults(
   }
 
   private static Optional<String> counted(long count, String noun) {
-    return count == 0
-        ? Optional.empty()
-        : Optional.of(count + " " + noun + (count == 1 ? "" : "s"));
+    return count == 0 ? Optional.empty() : Optional.of(Figures.count(count, noun));
   }
 }

@@ -16,9 +16,9 @@ import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
 /**

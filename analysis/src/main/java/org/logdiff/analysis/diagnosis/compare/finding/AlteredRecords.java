@@ -11,6 +11,7 @@ import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.RecordVersions;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -19,7 +20,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.analysis.report.Words;
 
 /**
  * Reports records that were appended once, but whose bytes now differ between replicas. A cleaner

@@ -18,6 +18,7 @@ import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.key.KeyCase;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -92,17 +93,13 @@ final class DisputedValues {
   }
 
   private static String inWords(OffsetShortage shortage) {
-    return "missed tombstones cannot explain at least %d of %s: each tombstone needs an offset of its own, and the logs have only %s from offset %d on%s"
+    return "missed tombstones cannot explain at least %s of %s: each tombstone needs an offset of its own, and the logs have only %s from offset %d on%s"
         .formatted(
-            shortage.keysWithoutOffset(),
-            counted(shortage.keys(), "key"),
-            counted(shortage.freeOffsets(), "empty offset"),
+            Figures.number(shortage.keysWithoutOffset()),
+            Figures.count(shortage.keys(), "key"),
+            Figures.count(shortage.freeOffsets(), "empty offset"),
             shortage.firstOffset(),
             shortage.markers() == 0 ? "" : ", of which lost markers need " + shortage.markers());
-  }
-
-  private static String counted(long count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   private static boolean noCauseFits(PossibleCauses dispute) {

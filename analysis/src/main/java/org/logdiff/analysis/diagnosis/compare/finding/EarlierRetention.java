@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.Batches;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
@@ -46,7 +46,7 @@ final class EarlierRetention {
    */
   record Settings(String text, long untilMs, boolean wereLasting) {
     String inWords() {
-      return "the topic had " + text + " until " + UtcTime.of(untilMs);
+      return "the topic had " + text + " until " + Times.readable(untilMs);
     }
   }
 

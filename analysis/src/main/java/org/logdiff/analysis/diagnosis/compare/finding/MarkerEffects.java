@@ -13,6 +13,7 @@ import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.Effect;
 
@@ -126,8 +127,7 @@ final class MarkerEffects {
         "the last stable offset is stuck at offset "
             + stable
             + ": consumers stop there, "
-            + behind
-            + (behind == 1 ? " offset" : " offsets")
+            + Figures.count(behind, "offset")
             + " before the log end; "
             + stuck(context.beyondStable().get(r)),
         new Effect.Seen(Effect.Kind.STUCK, stable));

@@ -15,6 +15,7 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.replica.walk.Batches;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Effect;
@@ -175,7 +176,7 @@ public final class MissingBeginnings {
                     ? ""
                     : keys == 1
                         ? " (the latest value of 1 key)"
-                        : " (the latest values of " + keys + " keys)")
+                        : " (the latest values of " + Figures.count(keys, "key") + ")")
                 + ", which "
                 + gap.holder().name()
                 + " has. "

@@ -13,9 +13,9 @@ import org.logdiff.analysis.diagnosis.compare.evidence.Outages;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.TransactionUse;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.Words;
 
 /**
  * Says in a finding if another cause is left out only because the other replicas' files show no

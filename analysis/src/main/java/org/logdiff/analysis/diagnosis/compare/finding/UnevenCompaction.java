@@ -24,6 +24,8 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
+import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -31,7 +33,6 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
@@ -185,7 +186,7 @@ public final class UnevenCompaction {
   }
 
   private static String inWords(long records) {
-    return records + (records == 1 ? " record" : " records");
+    return Figures.count(records, "record");
   }
 
   private List<String> names(int mask) {

@@ -18,6 +18,7 @@ import org.logdiff.analysis.diagnosis.transaction.VanishedTransaction;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -343,7 +344,7 @@ public final class VanishedFindings {
   }
 
   private String counted() {
-    return keyCount == 0 ? "" : " (" + keyCount + (keyCount == 1 ? " key)" : " keys)");
+    return keyCount == 0 ? "" : " (" + Figures.count(keyCount, "key") + ")";
   }
 
   private String rivals() {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.compare.impact.GroupRecordType.GroupType;
 import org.logdiff.analysis.diagnosis.compare.impact.LoadedCoordinator.Owner;
 import org.logdiff.analysis.diagnosis.compare.impact.LoadedCoordinator.Position;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.NamedText.Name;
@@ -110,14 +111,16 @@ final class GroupImpacts {
                 partitions.get(0),
                 partitions.size() == 1
                     ? ""
-                    : " and at old offsets of " + count(partitions.size() - 1, "more partition"),
+                    : " and at old offsets of "
+                        + Figures.count(partitions.size() - 1, "more partition"),
                 ", not where auto.offset.reset says.");
     add(
         Impact.Kind.GROUP_RETURNS,
         NamedText.of(
             "The deleted " + (type == GroupType.SIMPLE ? "group" : type.inWords()) + " ",
             name,
-            " is listed again" + (members == 0 ? "." : ", with " + count(members, "member") + "."),
+            " is listed again"
+                + (members == 0 ? "." : ", with " + Figures.count(members, "member") + "."),
             offsets));
     return true;
   }
@@ -137,7 +140,9 @@ final class GroupImpacts {
               name,
               " gets no committed offset for ",
               pending.get(0),
-              pending.size() == 1 ? "" : " and " + count(pending.size() - 1, "more partition"),
+              pending.size() == 1
+                  ? ""
+                  : " and " + Figures.count(pending.size() - 1, "more partition"),
               ": an offset commit waits for the lost transaction marker, and consumers retry on"
                   + " UNSTABLE_OFFSET_COMMIT."));
     }
@@ -180,9 +185,9 @@ final class GroupImpacts {
         offset,
         here > there
             ? " jumps from %d to %d: its consumers skip up to %s."
-                .formatted(there, here, count(here - there, "record"))
+                .formatted(there, here, Figures.count(here - there, "record"))
             : " falls back from %d to %d: its consumers read up to %s again."
-                .formatted(there, here, count(there - here, "record")));
+                .formatted(there, here, Figures.count(there - here, "record")));
   }
 
   private void tellMembers() {
@@ -194,7 +199,7 @@ final class GroupImpacts {
           NamedText.of(
               "The " + wrong.group.type().inWords() + " ",
               name,
-              " gets back " + count(returned, "member") + " that had left. ",
+              " gets back " + Figures.count(returned, "member") + " that had left. ",
               returned == 1 ? "It keeps its assignment" : "They keep their assignments",
               " until the session timeout."));
     }
@@ -231,9 +236,5 @@ final class GroupImpacts {
 
   private static List<Name> sorted(Stream<Name> names) {
     return names.distinct().sorted(Comparator.comparing(Name::value)).toList();
-  }
-
-  private static String count(long count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
   }
 }

@@ -8,11 +8,11 @@ import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
-import org.logdiff.analysis.report.Words;
 
 /**
  * What Kafka Streams and Kafka Connect get when they read a replica from its start. With

@@ -12,13 +12,13 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -277,7 +277,7 @@ public final class LoggedHistory {
               + clocks
                   .of(first)
                   .filter(Clocks.Moment::hasZone)
-                  .map(moment -> UtcTime.of(moment.ms()) + " (" + place(first) + ")")
+                  .map(moment -> Times.readable(moment.ms()) + " (" + place(first) + ")")
                   .orElse(place(first)));
     }
     for (int i = 1; i < whole.size(); i++) {

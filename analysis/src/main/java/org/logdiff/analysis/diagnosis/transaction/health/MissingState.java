@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.transaction.health;
 
 import java.util.List;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.evidence.words.Words;
 
 /**
  * Partitions of {@code __transaction_state} that may own a producer, and do not show its state as

@@ -3,11 +3,11 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.LifeEvent;
 
@@ -53,7 +53,7 @@ record LossCause(
       return new LossCause(
           LifeEvent.TAIL_CUT_OFF,
           "The unclean election at %s lost the marker, and perhaps the transaction's last records."
-              .formatted(UtcTime.of(election.timestampMs())),
+              .formatted(Times.readable(election.timestampMs())),
           List.of(election.at().exhibit("the unclean election")),
           List.of());
     }
@@ -73,16 +73,16 @@ record LossCause(
         LifeEvent.NO_LEADER,
         (completedMs == null
                 ? "The coordinator probably skipped the marker"
-                : "The coordinator skipped the marker at " + UtcTime.of(completedMs))
+                : "The coordinator skipped the marker at " + Times.readable(completedMs))
             + " (KAFKA-20734), because the partition had no leader"
             + outage
                 .map(
                     each ->
                         " from "
-                            + UtcTime.of(each.fromMs())
+                            + Times.readable(each.fromMs())
                             + (each.election() == null
                                 ? " on"
-                                : " to " + UtcTime.of(each.untilMs())))
+                                : " to " + Times.readable(each.untilMs())))
                 .orElse("")
             + line.map(any -> ", as its broker has logged").orElse("")
             + ".",

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.transaction.CoordinatorWord.Neighbour;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
@@ -16,6 +15,7 @@ import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.evidence.witness.alignment.Match;
 import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
 import org.logdiff.analysis.evidence.witness.alignment.Rivals;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -191,7 +191,7 @@ record SecondWitnesses(UnmarkedData suspect) {
                       suspect.evidence().entriesOf(suspect.data().producerId(), last);
                   return entries.get(entries.size() - 1).statement()
                       + ", decided at "
-                      + UtcTime.of(last.decidedMs());
+                      + Times.readable(last.decidedMs());
                 });
     return Stream.of(
             coordinator,

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.privacy.Shown;
 
@@ -31,7 +31,8 @@ public record UnmatchedSkips(LostOnAllJudge evidence, List<LostOnAll> losses) {
                     null,
                     "which transaction lost its marker in %s at %s"
                         .formatted(
-                            Shown.partition(evidence.partition()), UtcTime.of(first.time().ms())),
+                            Shown.partition(evidence.partition()),
+                            Times.readable(first.time().ms())),
                     first.place()
                         + " shows the skip (KAFKA-20734) and its transactional id, but the given __transaction_state does not show which records lack the marker. Give the log dirs of all brokers. If those do not show it either, and no operator wrote the marker, ask the application's team to check for stuck consumers and for missing or duplicate records",
                     true));

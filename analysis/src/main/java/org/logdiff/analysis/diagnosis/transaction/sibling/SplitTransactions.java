@@ -9,6 +9,7 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.TransactionLedger;
 import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -16,7 +17,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 

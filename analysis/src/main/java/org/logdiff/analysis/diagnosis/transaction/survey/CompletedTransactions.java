@@ -3,13 +3,13 @@ package org.logdiff.analysis.diagnosis.transaction.survey;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
-import org.logdiff.analysis.diagnosis.assess.UtcTime;
 import org.logdiff.analysis.diagnosis.invariant.Contradiction;
 import org.logdiff.analysis.diagnosis.invariant.LogWitnesses;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Exhibit;
 
 /**
@@ -67,7 +67,7 @@ public final class CompletedTransactions {
                             outlook.data().producerId(),
                             outlook.data().firstOffset(),
                             outlook.isCommitted() ? "committed" : "aborted",
-                            UtcTime.of(outlook.eventMs()),
+                            Times.readable(outlook.eventMs()),
                             logEndOffset),
                     true));
   }

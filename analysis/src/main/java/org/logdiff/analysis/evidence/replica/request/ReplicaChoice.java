@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
+import org.logdiff.analysis.evidence.words.NearestNames;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;

@@ -28,6 +28,7 @@ import org.logdiff.analysis.evidence.replica.select.Glob;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
+import org.logdiff.analysis.evidence.words.NearestNames;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.evidence.replica.request;
+package org.logdiff.analysis.evidence.words;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -20,6 +20,12 @@ class NearestNamesTest {
     assertEquals("orders-0", NearestNames.to("orderss-0", names).get(0));
     assertEquals("orders-0", NearestNames.to("ordars-0", names).get(0));
     assertEquals("payments-0", NearestNames.to("payment-0", names).get(0));
+  }
+
+  @Test
+  void twoSwappedLettersAreOneTypo() {
+    assertEquals(1, NearestNames.distance("verbsoe", "verbose"));
+    assertEquals(3, NearestNames.distance("kitten", "sitting"));
   }
 
   @Test

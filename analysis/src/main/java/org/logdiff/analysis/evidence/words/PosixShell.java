@@ -1,4 +1,4 @@
-package org.logdiff.analysis.advice.plan.words;
+package org.logdiff.analysis.evidence.words;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;

@@ -1,7 +1,5 @@
-package org.logdiff.cli.output.text;
+package org.logdiff.analysis.evidence.words;
 
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -31,13 +29,9 @@ public final class Times {
 
   /** As in {@code 2026-11-30T21:41:21.425Z}; the number itself for -1 and what no year has. */
   public static String of(long ms) {
-    try {
-      return ms < 0 || ms > LAST_SHOWN_MS
-          ? Long.toString(ms)
-          : FORMAT.format(Instant.ofEpochMilli(ms));
-    } catch (DateTimeException e) {
-      return Long.toString(ms);
-    }
+    return ms < 0 || ms > LAST_SHOWN_MS
+        ? Long.toString(ms)
+        : FORMAT.format(Instant.ofEpochMilli(ms));
   }
 
   /** To the second, as in {@code 2026-11-30 21:41:21 UTC}. */
@@ -51,7 +45,7 @@ public final class Times {
     return readable(fromMs, " to ", untilMs);
   }
 
-  static String readable(long fromMs, String joint, long untilMs) {
+  public static String readable(long fromMs, String joint, long untilMs) {
     String from = of(fromMs);
     String until = of(untilMs);
     if (readable(fromMs).equals(readable(untilMs))) {
@@ -75,6 +69,12 @@ public final class Times {
         .replaceAll("$1 $2 to ");
   }
 
+  /** As in {@code 2026-11-30}; empty for -1 and what no year has. */
+  public static String day(long ms) {
+    String exact = of(ms);
+    return exact.length() == COLUMNS ? day(exact) : "";
+  }
+
   private static String day(String exact) {
     return exact.substring(0, exact.indexOf('T'));
   }
@@ -86,18 +86,8 @@ public final class Times {
   /** As in {@code 23 h 59 min left} or {@code passed 3 min 2 s ago}. */
   public static String until(long ms, long nowMs) {
     long left = ms - nowMs;
-    return left >= 0 ? span(left) + " left" : "passed " + span(-left) + " ago";
-  }
-
-  public static String span(long ms) {
-    Duration time = Duration.ofMillis(ms);
-    if (time.toDays() > 0) {
-      return time.toDays() + " d " + time.toHoursPart() + " h";
-    } else if (time.toHours() > 0) {
-      return time.toHours() + " h " + time.toMinutesPart() + " min";
-    } else if (time.toMinutes() > 0) {
-      return time.toMinutes() + " min " + time.toSecondsPart() + " s";
-    }
-    return time.toSeconds() + " s";
+    return left >= 0
+        ? Figures.duration(left) + " left"
+        : "passed " + Figures.duration(-left) + " ago";
   }
 }

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.report;
+package org.logdiff.analysis.evidence.words;
 
 import java.util.Collection;
 import java.util.List;
@@ -27,5 +27,10 @@ public final class Words {
     return words.size() <= most + 1
         ? and(words)
         : String.join(", ", words.subList(0, most)) + " and " + (words.size() - most) + " more";
+  }
+
+  /** With a capital first letter. */
+  public static String capital(String words) {
+    return words.isEmpty() ? words : Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }
 }
