@@ -80,7 +80,7 @@ public record PartitionBackground(
   PartitionBackground withKnown(Stream<Finding> further) {
     List<Finding> known = Stream.concat(knownFindings.stream(), further).toList();
     Set<String> fingerprints = known.stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    Copy copy = new Copy(this);
+    Copy copy = new Copy();
     copy.knownFindings = known;
     copy.readers =
         readers == null
@@ -95,36 +95,19 @@ public record PartitionBackground(
   }
 
   private PartitionBackground changed(Consumer<Copy> change) {
-    Copy copy = new Copy(this);
+    Copy copy = new Copy();
     change.accept(copy);
     return copy.build();
   }
 
-  /** The components, while some of them are being replaced. */
-  private static final class Copy {
-    List<Finding> knownFindings;
-    List<GroupStanding> readers;
-    String clusterId;
-    List<TimelineEntry> leaders;
-    List<Impact> impacts;
-    Coverage coverage;
-    Premises premises;
-    Placement placement;
-    List<MetadataCopy> quorum;
-    DifferingKeys differingKeys;
-
-    Copy(PartitionBackground original) {
-      knownFindings = original.knownFindings;
-      readers = original.readers;
-      clusterId = original.clusterId;
-      leaders = original.leaders;
-      impacts = original.impacts;
-      coverage = original.coverage;
-      premises = original.premises;
-      placement = original.placement;
-      quorum = original.quorum;
-      differingKeys = original.differingKeys;
-    }
+  /** The components that a copy can replace. It takes the others from this record. */
+  private final class Copy {
+    List<Finding> knownFindings = PartitionBackground.this.knownFindings;
+    List<GroupStanding> readers = PartitionBackground.this.readers;
+    List<Impact> impacts = PartitionBackground.this.impacts;
+    Premises premises = PartitionBackground.this.premises;
+    Placement placement = PartitionBackground.this.placement;
+    DifferingKeys differingKeys = PartitionBackground.this.differingKeys;
 
     PartitionBackground build() {
       return new PartitionBackground(

@@ -3,6 +3,7 @@ package org.logdiff.analysis.report;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -66,39 +67,23 @@ public record PartitionReport(
    */
   public PartitionReport with(
       List<ReplicaEvidence> collected, List<Finding> otherFindings, PartitionOutline drawn) {
-    return new PartitionReport(
-        partition,
-        topicId,
-        verdict,
-        replicas,
-        otherFindings,
-        findingsNotListed,
-        findingsKnown,
-        compared,
-        notExamined,
-        collected,
-        transactions,
-        drawn,
-        background);
+    return changed(
+        copy -> {
+          copy.findings = otherFindings;
+          copy.evidence = collected;
+          copy.outline = drawn;
+        });
   }
 
   /** The same with other findings, and the verdict that they give. */
   public PartitionReport judgedBy(List<Finding> others, List<NotExamined> further) {
     List<NotExamined> notes = Stream.concat(notExamined.stream(), further.stream()).toList();
-    return new PartitionReport(
-        partition,
-        topicId,
-        VerdictRule.of(others, notes),
-        replicas,
-        others.stream().sorted(ORDER).toList(),
-        findingsNotListed,
-        findingsKnown,
-        compared,
-        notes,
-        evidence,
-        transactions,
-        outline,
-        background);
+    return changed(
+        copy -> {
+          copy.verdict = VerdictRule.of(others, notes);
+          copy.findings = others.stream().sorted(ORDER).toList();
+          copy.notExamined = notes;
+        });
   }
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */
@@ -108,21 +93,15 @@ public record PartitionReport(
         findings.stream().filter(f -> !knownFingerprints.contains(f.fingerprint())).toList();
     return others.size() == findings.size()
         ? this
-        : new PartitionReport(
-            partition,
-            topicId,
-            VerdictRule.of(others, notExamined),
-            replicas,
-            others,
-            findingsNotListed,
-            Math.toIntExact(
-                findingsKnown + FurtherKeys.count(findings) - FurtherKeys.count(others)),
-            compared,
-            notExamined,
-            evidence,
-            transactions,
-            outline,
-            withKnown(knownFingerprints, others));
+        : changed(
+            copy -> {
+              copy.verdict = VerdictRule.of(others, notExamined);
+              copy.findings = others;
+              copy.findingsKnown =
+                  Math.toIntExact(
+                      findingsKnown + FurtherKeys.count(findings) - FurtherKeys.count(others));
+              copy.background = withKnown(knownFingerprints, others);
+            });
   }
 
   /** When no error or warning is left, the keys that differ are dealt with too. */
@@ -166,19 +145,40 @@ public record PartitionReport(
 
   /** The same with another background. */
   public PartitionReport withBackground(PartitionBackground other) {
-    return new PartitionReport(
-        partition,
-        topicId,
-        verdict,
-        replicas,
-        findings,
-        findingsNotListed,
-        findingsKnown,
-        compared,
-        notExamined,
-        evidence,
-        transactions,
-        outline,
-        other);
+    return changed(copy -> copy.background = other);
+  }
+
+  private PartitionReport changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** The components that a copy can replace. It takes the others from this record. */
+  private final class Copy {
+    Verdict verdict = PartitionReport.this.verdict;
+    List<Finding> findings = PartitionReport.this.findings;
+    int findingsKnown = PartitionReport.this.findingsKnown;
+    List<NotExamined> notExamined = PartitionReport.this.notExamined;
+    List<ReplicaEvidence> evidence = PartitionReport.this.evidence;
+    PartitionOutline outline = PartitionReport.this.outline;
+    PartitionBackground background = PartitionReport.this.background;
+
+    PartitionReport build() {
+      return new PartitionReport(
+          partition,
+          topicId,
+          verdict,
+          replicas,
+          findings,
+          findingsNotListed,
+          findingsKnown,
+          compared,
+          notExamined,
+          evidence,
+          transactions,
+          outline,
+          background);
+    }
   }
 }

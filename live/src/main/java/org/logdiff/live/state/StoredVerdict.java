@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -226,71 +227,27 @@ public record StoredVerdict(
     }
 
     StoredFindings with(Symptoms otherSymptoms, Doubt otherDoubt) {
-      return new StoredFindings(
-          id,
-          severity,
-          replica,
-          count,
-          fingerprint,
-          members,
-          foundAtMs,
-          otherSymptoms,
-          otherDoubt,
-          firstFoundAtMs,
-          logGoneAtMs,
-          aliases,
-          isProbable);
+      return changed(
+          copy -> {
+            copy.symptoms = otherSymptoms;
+            copy.doubt = otherDoubt;
+          });
     }
 
     StoredFindings withTimes(long otherFirstFoundAtMs, long otherLogGoneAtMs) {
-      return new StoredFindings(
-          id,
-          severity,
-          replica,
-          count,
-          fingerprint,
-          members,
-          foundAtMs,
-          symptoms,
-          doubt,
-          otherFirstFoundAtMs,
-          otherLogGoneAtMs,
-          aliases,
-          isProbable);
+      return changed(
+          copy -> {
+            copy.firstFoundAtMs = otherFirstFoundAtMs;
+            copy.logGoneAtMs = otherLogGoneAtMs;
+          });
     }
 
     StoredFindings withAliases(Map<String, List<String>> others) {
-      return new StoredFindings(
-          id,
-          severity,
-          replica,
-          count,
-          fingerprint,
-          members,
-          foundAtMs,
-          symptoms,
-          doubt,
-          firstFoundAtMs,
-          logGoneAtMs,
-          others,
-          isProbable);
+      return changed(copy -> copy.aliases = others);
     }
 
     StoredFindings withProbable(boolean isOnlyProbable) {
-      return new StoredFindings(
-          id,
-          severity,
-          replica,
-          count,
-          fingerprint,
-          members,
-          foundAtMs,
-          symptoms,
-          doubt,
-          firstFoundAtMs,
-          logGoneAtMs,
-          aliases,
-          isOnlyProbable);
+      return changed(copy -> copy.isProbable = isOnlyProbable);
     }
 
     /**
@@ -303,6 +260,39 @@ public record StoredVerdict(
           && node().isPresent()
           && !replicas.contains(node().getAsInt())
           && logGoneAtMs == NEVER;
+    }
+
+    private StoredFindings changed(Consumer<Copy> change) {
+      Copy copy = new Copy();
+      change.accept(copy);
+      return copy.build();
+    }
+
+    /** The components that a copy can replace. It takes the others from this record. */
+    private final class Copy {
+      Symptoms symptoms = StoredFindings.this.symptoms;
+      Doubt doubt = StoredFindings.this.doubt;
+      long firstFoundAtMs = StoredFindings.this.firstFoundAtMs;
+      long logGoneAtMs = StoredFindings.this.logGoneAtMs;
+      Map<String, List<String>> aliases = StoredFindings.this.aliases;
+      boolean isProbable = StoredFindings.this.isProbable;
+
+      StoredFindings build() {
+        return new StoredFindings(
+            id,
+            severity,
+            replica,
+            count,
+            fingerprint,
+            members,
+            foundAtMs,
+            symptoms,
+            doubt,
+            firstFoundAtMs,
+            logGoneAtMs,
+            aliases,
+            isProbable);
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
 import org.logdiff.analysis.report.Finding;
@@ -164,93 +165,71 @@ public record LossDetail(
 
   public LossDetail writtenAt(TimelineEntry time) {
     long untilMs = Objects.requireNonNullElse(time.untilMs(), time.fromMs());
-    return new LossDetail(
-        possible,
-        new Period(time.fromMs(), untilMs),
-        transactionalId,
-        keys,
-        decidedMs,
-        firstLedMs,
-        indexEntries,
-        ledMs,
-        removedValues);
+    return changed(copy -> copy.written = new Period(time.fromMs(), untilMs));
   }
 
   public LossDetail decidedAt(OptionalLong ms) {
-    return ms.isEmpty()
-        ? this
-        : new LossDetail(
-            possible,
-            written,
-            transactionalId,
-            keys,
-            ms.getAsLong(),
-            firstLedMs,
-            indexEntries,
-            ledMs,
-            removedValues);
+    return ms.isEmpty() ? this : changed(copy -> copy.decidedMs = ms.getAsLong());
   }
 
   public LossDetail ledAt(Long firstMs, Long knownMs) {
-    return new LossDetail(
-        possible,
-        written,
-        transactionalId,
-        keys,
-        decidedMs,
-        firstMs,
-        indexEntries,
-        knownMs,
-        removedValues);
+    return changed(
+        copy -> {
+          copy.firstLedMs = firstMs;
+          copy.ledMs = knownMs;
+        });
   }
 
   public LossDetail with(RemovedValues values) {
-    return new LossDetail(
-        possible,
-        written,
-        transactionalId,
-        keys,
-        decidedMs,
-        firstLedMs,
-        indexEntries,
-        ledMs,
-        values);
+    return changed(copy -> copy.removedValues = values);
   }
 
   public LossDetail withIndexEntries(List<IndexEntry> entries) {
-    return new LossDetail(
-        possible,
-        written,
-        transactionalId,
-        keys,
-        decidedMs,
-        firstLedMs,
-        entries,
-        ledMs,
-        removedValues);
+    return changed(copy -> copy.indexEntries = entries);
   }
 
   public LossDetail withTransactionalId(String id) {
-    return new LossDetail(
-        possible, written, id, keys, decidedMs, firstLedMs, indexEntries, ledMs, removedValues);
+    return changed(copy -> copy.transactionalId = id);
   }
 
   public LossDetail with(Keys others) {
-    return new LossDetail(
-        possible,
-        written,
-        transactionalId,
-        others,
-        decidedMs,
-        firstLedMs,
-        indexEntries,
-        ledMs,
-        removedValues);
+    return changed(copy -> copy.keys = others);
   }
 
   /** Whether a finding's timeline has one outage, and no other outage can be the cause. */
   public static boolean hasOnlyOneOutage(Finding finding) {
     return !finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE)
         && finding.timeline().stream().filter(TimelineEntry::isAbsence).count() == 1;
+  }
+
+  private LossDetail changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** The components that a copy can replace. It takes the others from this record. */
+  private final class Copy {
+    Period written = LossDetail.this.written;
+    String transactionalId = LossDetail.this.transactionalId;
+    Keys keys = LossDetail.this.keys;
+    Long decidedMs = LossDetail.this.decidedMs;
+    Long firstLedMs = LossDetail.this.firstLedMs;
+    List<IndexEntry> indexEntries = LossDetail.this.indexEntries;
+    Long ledMs = LossDetail.this.ledMs;
+    RemovedValues removedValues = LossDetail.this.removedValues;
+
+    LossDetail build() {
+      return new LossDetail(
+          possible,
+          written,
+          transactionalId,
+          keys,
+          decidedMs,
+          firstLedMs,
+          indexEntries,
+          ledMs,
+          removedValues);
+    }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.config.ConfigKey;
@@ -108,101 +109,26 @@ public record Placement(
   }
 
   public Placement underStrimzi() {
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        true,
-        areAllStopped,
-        followerReads,
-        forecast,
-        brokers,
-        compaction,
-        copiedEarlier);
+    return changed(copy -> copy.isUnderStrimzi = true);
   }
 
   public Placement withAllStopped(boolean areStopped) {
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        isUnderStrimzi,
-        areStopped,
-        followerReads,
-        forecast,
-        brokers,
-        compaction,
-        copiedEarlier);
+    return changed(copy -> copy.areAllStopped = areStopped);
   }
 
   public Placement with(Optional<ElectionForecast> next) {
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        isUnderStrimzi,
-        areAllStopped,
-        followerReads,
-        next,
-        brokers,
-        compaction,
-        copiedEarlier);
+    return changed(copy -> copy.forecast = next);
   }
 
   public Placement with(FollowerReads reads) {
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        isUnderStrimzi,
-        areAllStopped,
-        reads,
-        forecast,
-        brokers,
-        compaction,
-        copiedEarlier);
+    return changed(copy -> copy.followerReads = reads);
   }
 
   /** Adds whether a broker runs, if its node id is known. */
   public Placement with(Optional<Integer> nodeId, BrokerCopy copy) {
     Map<Integer, Presence> known = new HashMap<>(brokers);
     nodeId.ifPresent(node -> known.put(node, copy.presence()));
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        isUnderStrimzi,
-        areAllStopped,
-        followerReads,
-        forecast,
-        known,
-        compaction,
-        copiedEarlier);
+    return changed(other -> other.brokers = known);
   }
 
   /** Adds whether the brokers of these replicas run. */
@@ -229,41 +155,11 @@ public record Placement(
             .filter(value -> value.certainty() != ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT)
             .map(value -> ReportedSettings.of(value, configuration))
             .toList();
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        isUnderStrimzi,
-        areAllStopped,
-        followerReads,
-        forecast,
-        brokers,
-        settings,
-        copiedEarlier);
+    return changed(copy -> copy.compaction = settings);
   }
 
   public Placement withCopiedEarlier(Set<Integer> nodeIds) {
-    return new Placement(
-        replicas,
-        isr,
-        elr,
-        leader,
-        leaderSinceMs,
-        asOfMs,
-        everInIsr,
-        leftIsrMs,
-        isUnderStrimzi,
-        areAllStopped,
-        followerReads,
-        forecast,
-        brokers,
-        compaction,
-        nodeIds);
+    return changed(copy -> copy.copiedEarlier = nodeIds);
   }
 
   private static Placement latest(
@@ -344,22 +240,7 @@ public record Placement(
   public Placement until(long metadataEndMs) {
     return asOfMs == null || metadataEndMs <= asOfMs
         ? this
-        : new Placement(
-            replicas,
-            isr,
-            elr,
-            leader,
-            leaderSinceMs,
-            metadataEndMs,
-            everInIsr,
-            leftIsrMs,
-            isUnderStrimzi,
-            areAllStopped,
-            followerReads,
-            forecast,
-            brokers,
-            compaction,
-            copiedEarlier);
+        : changed(copy -> copy.asOfMs = metadataEndMs);
   }
 
   /** By node id, when it left if that is known. */
@@ -456,5 +337,42 @@ public record Placement(
     return isOffline() || isLeader(broker) || isOutOfIsr(broker)
         ? FollowerReads.Answer.NO
         : followerReads.reach(broker.nodeId(), leader);
+  }
+
+  private Placement changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** The components that a copy can replace. It takes the others from this record. */
+  private final class Copy {
+    Long asOfMs = Placement.this.asOfMs;
+    boolean isUnderStrimzi = Placement.this.isUnderStrimzi;
+    boolean areAllStopped = Placement.this.areAllStopped;
+    FollowerReads followerReads = Placement.this.followerReads;
+    Optional<ElectionForecast> forecast = Placement.this.forecast;
+    Map<Integer, Presence> brokers = Placement.this.brokers;
+    List<ReplicaEvidence.Setting> compaction = Placement.this.compaction;
+    Set<Integer> copiedEarlier = Placement.this.copiedEarlier;
+
+    Placement build() {
+      return new Placement(
+          replicas,
+          isr,
+          elr,
+          leader,
+          leaderSinceMs,
+          asOfMs,
+          everInIsr,
+          leftIsrMs,
+          isUnderStrimzi,
+          areAllStopped,
+          followerReads,
+          forecast,
+          brokers,
+          compaction,
+          copiedEarlier);
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.OffsetRange;
@@ -133,70 +134,20 @@ public record Replica(
             .flatMap(snapshot -> snapshot.state().producerEntries().stream())
             .filter(ProducerEntry::hasOpenTransaction)
             .toList();
-    return new Replica(
-        view,
-        name,
-        directory,
-        nodeId,
-        segments,
-        logStartOffset,
-        logEndOffset,
-        highWatermark,
-        cleanedTo,
-        inventory,
-        leaderEpochs,
-        snapshots,
-        open,
-        abortedTransactions,
-        deletedLogs,
-        lastStop,
-        fetched,
-        slim);
+    return changed(copy -> copy.openBelowLogStart = open);
   }
 
   public Replica with(Inventory other) {
-    return new Replica(
-        view,
-        name,
-        directory,
-        nodeId,
-        segments,
-        logStartOffset,
-        logEndOffset,
-        highWatermark,
-        cleanedTo,
-        other,
-        leaderEpochs,
-        snapshots,
-        openBelowLogStart,
-        abortedTransactions,
-        deletedLogs,
-        lastStop,
-        fetched,
-        slim);
+    return changed(copy -> copy.inventory = other);
   }
 
   /** The same replica, read from other segments or from another offset. */
   public Replica with(List<Segment> otherSegments, long otherLogStartOffset) {
-    return new Replica(
-        view,
-        name,
-        directory,
-        nodeId,
-        otherSegments,
-        otherLogStartOffset,
-        logEndOffset,
-        highWatermark,
-        cleanedTo,
-        inventory,
-        leaderEpochs,
-        snapshots,
-        openBelowLogStart,
-        abortedTransactions,
-        deletedLogs,
-        lastStop,
-        fetched,
-        slim);
+    return changed(
+        copy -> {
+          copy.segments = otherSegments;
+          copy.logStartOffset = otherLogStartOffset;
+        });
   }
 
   /** Where the log starts if remote storage has offsets below the local start. */
@@ -312,5 +263,41 @@ public record Replica(
         .filter(
             snapshot -> snapshot.offset() > logStartOffset() && snapshot.offset() <= logEndOffset())
         .reduce((older, newer) -> newer);
+  }
+
+  private Replica changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** The components that a copy can replace. It takes the others from this record. */
+  private final class Copy {
+    List<Segment> segments = Replica.this.segments;
+    long logStartOffset = Replica.this.logStartOffset;
+    Inventory inventory = Replica.this.inventory;
+    List<ProducerEntry> openBelowLogStart = Replica.this.openBelowLogStart;
+
+    Replica build() {
+      return new Replica(
+          view,
+          name,
+          directory,
+          nodeId,
+          segments,
+          logStartOffset,
+          logEndOffset,
+          highWatermark,
+          cleanedTo,
+          inventory,
+          leaderEpochs,
+          snapshots,
+          openBelowLogStart,
+          abortedTransactions,
+          deletedLogs,
+          lastStop,
+          fetched,
+          slim);
+    }
   }
 }
