@@ -10,17 +10,11 @@ module org.logdiff.format {
   exports org.logdiff.format.batch;
   exports org.logdiff.format.checkpoint;
   exports org.logdiff.format.disk;
-  exports org.logdiff.format.failure to
-      org.logdiff.analysis;
   exports org.logdiff.format.index;
   exports org.logdiff.format.internal;
   exports org.logdiff.format.layout;
-  exports org.logdiff.format.mac to
-      org.logdiff.analysis;
   exports org.logdiff.format.message;
   exports org.logdiff.format.pattern to
-      org.logdiff.analysis;
-  exports org.logdiff.format.preallocation to
       org.logdiff.analysis;
   exports org.logdiff.format.snapshot;
   exports org.logdiff.format.privacy to

@@ -24,7 +24,7 @@ import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
-import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
+import org.logdiff.analysis.evidence.witness.CommittedOffsets;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;

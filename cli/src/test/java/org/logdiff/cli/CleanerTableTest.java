@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Fate;
+import org.logdiff.analysis.diagnosis.cleaner.Fate;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.command.compare.ComparisonInParts;
-import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
+import org.logdiff.analysis.evidence.witness.StateQuestions;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;

@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.key.DecodedKey;
-import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.message.MessageText;

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.format.disk.EvidenceView;
 
 /**

@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.format.batch.RecordBatchHeader;
 
 /**

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.inspect.search.RecordFilter;
-import org.logdiff.analysis.inspect.search.RecordValueDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.FieldBytes;
 import org.logdiff.format.batch.ControlRecord;

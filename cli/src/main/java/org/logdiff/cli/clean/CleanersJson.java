@@ -1,7 +1,7 @@
 package org.logdiff.cli.clean;
 
 import java.util.List;
-import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
+import org.logdiff.analysis.diagnosis.cleaner.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Row;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.replica.intake.PlaceFinder;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.mac.MacFiles;
+import org.logdiff.format.disk.MacFiles;
 
 /**
  * All bundles of a fleet: cluster by cluster, the largest first.

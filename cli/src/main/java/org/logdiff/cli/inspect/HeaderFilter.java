@@ -2,7 +2,7 @@ package org.logdiff.cli.inspect;
 
 import java.util.Optional;
 import org.logdiff.analysis.inspect.KeyFilter;
-import org.logdiff.analysis.inspect.search.RecordFilter;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;

@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.logdiff.format.failure.FailedReads;
-import org.logdiff.format.mac.MacFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -124,7 +122,6 @@ public final class EvidenceView implements AutoCloseable {
     return ReadOnlyFile.lastModifiedMsOnDisk(real(path));
   }
 
-  @SuppressWarnings("exports")
   public FailedReads failedReads() {
     return failedReads;
   }
@@ -244,7 +241,6 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** The metadata files of macOS that {@link #list} has skipped so far. */
-  @SuppressWarnings("exports")
   public MacFiles macFiles() {
     return attachment(MacFiles.class, MacFiles::new);
   }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import org.logdiff.format.failure.FailedReads;
 import org.logdiff.format.privacy.Shown;
 
 /**

@@ -20,9 +20,9 @@ import org.logdiff.analysis.evidence.replica.slim.SlimJson;
 import org.logdiff.analysis.evidence.replica.slim.SlimManifest;
 import org.logdiff.analysis.evidence.replica.slim.SpanMap;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.ZeroTail;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.layout.LogFileName;
-import org.logdiff.format.preallocation.ZeroTail;
 
 /** Writes the files of one log dir's slim copy, and lists them for its manifest. */
 final class CopyWriter {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
+import org.logdiff.analysis.evidence.witness.StateQuestions;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.format.TopicPartition;
 

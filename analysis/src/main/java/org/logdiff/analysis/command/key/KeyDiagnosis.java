@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
+import org.logdiff.analysis.evidence.witness.CommittedOffsets;
 
 /**
  * The result of an inquiry.

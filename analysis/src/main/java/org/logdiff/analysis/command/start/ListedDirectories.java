@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.evidence.config.node.NodeFile;
+import org.logdiff.analysis.evidence.config.NodeFile;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.format.disk.EvidenceView;
 

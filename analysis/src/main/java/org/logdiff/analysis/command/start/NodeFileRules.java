@@ -1,16 +1,16 @@
 package org.logdiff.analysis.command.start;
 
-import static org.logdiff.analysis.evidence.config.node.NodeFile.BOOTSTRAP_SERVERS;
-import static org.logdiff.analysis.evidence.config.node.NodeFile.BROKER_ID;
-import static org.logdiff.analysis.evidence.config.node.NodeFile.CORDONED_LOG_DIRS;
-import static org.logdiff.analysis.evidence.config.node.NodeFile.NODE_ID;
-import static org.logdiff.analysis.evidence.config.node.NodeFile.ROLES;
-import static org.logdiff.analysis.evidence.config.node.NodeFile.VOTERS;
+import static org.logdiff.analysis.evidence.config.NodeFile.BOOTSTRAP_SERVERS;
+import static org.logdiff.analysis.evidence.config.NodeFile.BROKER_ID;
+import static org.logdiff.analysis.evidence.config.NodeFile.CORDONED_LOG_DIRS;
+import static org.logdiff.analysis.evidence.config.NodeFile.NODE_ID;
+import static org.logdiff.analysis.evidence.config.NodeFile.ROLES;
+import static org.logdiff.analysis.evidence.config.NodeFile.VOTERS;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.evidence.config.node.NodeFile;
+import org.logdiff.analysis.evidence.config.NodeFile;
 
 /**
  * Why Kafka rejects a properties file, whatever the directories hold. Source: {@code

@@ -10,7 +10,7 @@ import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
 import org.logdiff.analysis.diagnosis.check.start.RaftLog;
 import org.logdiff.analysis.evidence.config.GivenConfig;
-import org.logdiff.analysis.evidence.config.node.NodeFile;
+import org.logdiff.analysis.evidence.config.NodeFile;
 import org.logdiff.analysis.evidence.replica.intake.SameNode;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.NotExamined;

@@ -13,9 +13,9 @@ import org.logdiff.analysis.evidence.replica.SegmentPath;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.ZeroTail;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.layout.LogFileName;
-import org.logdiff.format.preallocation.ZeroTail;
 
 /**
  * The offset or time index of a segment as a check meets it, whatever the log says.

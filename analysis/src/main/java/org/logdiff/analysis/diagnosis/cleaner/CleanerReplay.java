@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import org.logdiff.analysis.diagnosis.cleaner.fate.Forecasts;
 
 /**
  * Replays one pass of the log cleaner. The evidence is only read; what the pass would write goes to

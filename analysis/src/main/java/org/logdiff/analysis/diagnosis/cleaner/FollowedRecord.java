@@ -2,7 +2,6 @@ package org.logdiff.analysis.diagnosis.cleaner;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.cleaner.fate.RecordType;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvents;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordBatchHeader;

@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.config.ConfigScope.Level;
-import org.logdiff.analysis.evidence.config.node.NodeFile;
 import org.logdiff.analysis.evidence.words.NearestNames;
 
 /**

@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
 import org.logdiff.analysis.evidence.config.ConfigScope.Level;
-import org.logdiff.analysis.evidence.config.node.NodeFile;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.fetched.FetchedCluster;
 import org.logdiff.analysis.evidence.fetched.ObservedHistory;

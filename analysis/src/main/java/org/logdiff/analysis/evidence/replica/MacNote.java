@@ -2,8 +2,8 @@ package org.logdiff.analysis.evidence.replica;
 
 import java.util.Optional;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.MacFiles;
 import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.mac.MacFiles;
 
 /** The one note about the AppleDouble files in the given folders. */
 public final class MacNote {

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.failure.FailedReads;
-import org.logdiff.format.failure.FailedReads.Failure;
+import org.logdiff.format.disk.FailedReads;
+import org.logdiff.format.disk.FailedReads.Failure;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.privacy.Shown;
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**

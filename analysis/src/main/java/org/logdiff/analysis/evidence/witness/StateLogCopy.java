@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
-import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;

@@ -18,8 +18,6 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
-import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
-import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;

@@ -12,8 +12,6 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.evidence.witness.alignment.DataInLog;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
-import org.logdiff.analysis.evidence.witness.coverage.StateQuestions;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;

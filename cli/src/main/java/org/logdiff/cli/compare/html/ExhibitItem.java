@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.logdiff.analysis.evidence.words.Times;
-import org.logdiff.analysis.inspect.search.RecordFilter;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.cli.console.Printable;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.logdiff.format.disk.MacFiles;
 import org.logdiff.format.disk.StandIns;
-import org.logdiff.format.mac.MacFiles;
 import org.logdiff.format.privacy.Shown;
 import org.logdiff.live.file.CaseClashes;
 

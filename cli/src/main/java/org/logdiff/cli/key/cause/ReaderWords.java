@@ -8,7 +8,7 @@ import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
-import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
+import org.logdiff.analysis.evidence.witness.CommittedOffsets;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.privacy.Shown;

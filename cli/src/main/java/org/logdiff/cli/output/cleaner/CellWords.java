@@ -3,7 +3,7 @@ package org.logdiff.cli.output.cleaner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
+import org.logdiff.analysis.diagnosis.cleaner.OffsetRuling;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.evidence.config.ConfigKey;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.logdiff.analysis.inspect.KeyFilter;
-import org.logdiff.analysis.inspect.search.RecordFilter;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.cli.output.decode.RecordDecoder.Part;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;

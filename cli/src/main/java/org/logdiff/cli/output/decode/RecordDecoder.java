@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
-import org.logdiff.analysis.inspect.search.RecordFilter;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;

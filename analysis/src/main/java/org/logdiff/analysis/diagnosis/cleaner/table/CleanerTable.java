@@ -2,8 +2,8 @@ package org.logdiff.analysis.diagnosis.cleaner.table;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.cleaner.fate.OffsetRuling;
-import org.logdiff.analysis.diagnosis.cleaner.fate.RecordType;
+import org.logdiff.analysis.diagnosis.cleaner.OffsetRuling;
+import org.logdiff.analysis.diagnosis.cleaner.RecordType;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.report.Finding;

@@ -13,8 +13,8 @@ import org.logdiff.analysis.diagnosis.invariant.MisplacedGroups;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.GroupLogs;
+import org.logdiff.analysis.evidence.witness.GroupPlacement;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
-import org.logdiff.analysis.evidence.witness.group.GroupPlacement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.disk.EvidenceView;
 

@@ -10,7 +10,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.BatchWalk;
-import org.logdiff.analysis.evidence.witness.group.CommittedOffsets.Commit;
+import org.logdiff.analysis.evidence.witness.CommittedOffsets.Commit;
 import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;

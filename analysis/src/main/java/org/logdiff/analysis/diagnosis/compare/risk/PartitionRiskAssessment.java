@@ -34,7 +34,7 @@ import org.logdiff.analysis.evidence.replica.key.HashRange;
 import org.logdiff.analysis.evidence.replica.key.KeyTable;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.walk.QuietScan;
-import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
+import org.logdiff.analysis.evidence.witness.CommittedOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;

@@ -12,9 +12,9 @@ import org.logdiff.analysis.diagnosis.transaction.health.OutlookJudge.Recheck;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.StateCoverage;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
-import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 
 /**

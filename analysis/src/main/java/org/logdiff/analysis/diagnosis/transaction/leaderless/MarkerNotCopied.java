@@ -7,9 +7,9 @@ import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData.Str
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.evidence.witness.CoordinatorEntry;
+import org.logdiff.analysis.evidence.witness.StateCoverage;
 import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
-import org.logdiff.analysis.evidence.witness.coverage.StateCoverage;
 import org.logdiff.analysis.report.Verdict;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.CommittedOffsets;
 import org.logdiff.analysis.evidence.witness.GroupLogs;
-import org.logdiff.analysis.evidence.witness.group.CommittedOffsets;
-import org.logdiff.analysis.evidence.witness.group.GroupPlacement;
+import org.logdiff.analysis.evidence.witness.GroupPlacement;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.EvidenceView;
 

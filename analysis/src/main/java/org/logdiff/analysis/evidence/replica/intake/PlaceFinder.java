@@ -15,9 +15,9 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.disk.MacFiles;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
-import org.logdiff.format.mac.MacFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.evidence.witness.group;
+package org.logdiff.analysis.evidence.witness;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,11 +13,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
-import org.logdiff.analysis.evidence.witness.GroupLogs;
-import org.logdiff.analysis.evidence.witness.GroupPosition;
-import org.logdiff.analysis.evidence.witness.PartitionEvent;
-import org.logdiff.analysis.evidence.witness.PartitionHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.evidence.witness.group;
+package org.logdiff.analysis.evidence.witness;
 
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.logdiff.analysis.evidence.witness.GroupLogs;
-import org.logdiff.analysis.evidence.witness.GroupPosition;
 import org.logdiff.format.TopicPartition;
 
 /** The last offset that each consumer group has committed in some partitions. */

@@ -1,4 +1,4 @@
-package org.logdiff.format.failure;
+package org.logdiff.format.disk;
 
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;

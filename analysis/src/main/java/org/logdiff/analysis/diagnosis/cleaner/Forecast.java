@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.cleaner.fate;
+package org.logdiff.analysis.diagnosis.cleaner;
 
 /**
  * What one replica's own files say about an offset.

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.cleaner.fate;
+package org.logdiff.analysis.diagnosis.cleaner;
 
 /**
  * The fate of an offset on one replica, with its particulars.

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.evidence.witness.group;
+package org.logdiff.analysis.evidence.witness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -21,9 +21,6 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.analysis.evidence.witness.GroupLogs;
-import org.logdiff.analysis.evidence.witness.GroupPosition;
-import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.format.disk.EvidenceView;
 
 /** A group's offset is that of its last valid record, whatever the order of markers and clocks. */

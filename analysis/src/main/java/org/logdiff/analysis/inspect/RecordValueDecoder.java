@@ -1,4 +1,4 @@
-package org.logdiff.analysis.inspect.search;
+package org.logdiff.analysis.inspect;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,8 @@
-package org.logdiff.format.preallocation;
+package org.logdiff.format.disk;
 
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.OptionalLong;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 /** Finds the zeros that a broker has preallocated at the end of an offset index or a time index. */
 public final class ZeroTail {

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.cleaner.fate;
+package org.logdiff.analysis.diagnosis.cleaner;
 
 import java.io.IOException;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.evidence.config.node;
+package org.logdiff.analysis.evidence.config;
 
 import java.util.Arrays;
 import java.util.List;

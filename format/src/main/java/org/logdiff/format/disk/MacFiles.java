@@ -1,4 +1,4 @@
-package org.logdiff.format.mac;
+package org.logdiff.format.disk;
 
 import java.nio.file.Path;
 import java.util.Arrays;

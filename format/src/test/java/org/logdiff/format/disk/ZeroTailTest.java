@@ -1,4 +1,4 @@
-package org.logdiff.format.preallocation;
+package org.logdiff.format.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 class ZeroTailTest {
   @Test

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.evidence.witness.coverage;
+package org.logdiff.analysis.evidence.witness;
 
 import java.util.Set;
 

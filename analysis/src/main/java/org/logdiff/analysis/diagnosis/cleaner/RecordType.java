@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.cleaner.fate;
+package org.logdiff.analysis.diagnosis.cleaner;
 
 /** The types of record that a cleaner distinguishes. */
 public enum RecordType {

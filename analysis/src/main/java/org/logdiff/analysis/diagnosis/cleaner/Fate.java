@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.cleaner.fate;
+package org.logdiff.analysis.diagnosis.cleaner;
 
 /** What has become of an offset on one replica, or will. docs/reference/clean.md has the table. */
 public enum Fate {

@@ -1,2 +1,0 @@
-/** What a cleaner has done or will do with one record, as data. */
-package org.logdiff.analysis.diagnosis.cleaner.fate;

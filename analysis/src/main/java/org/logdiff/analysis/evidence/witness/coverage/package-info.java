@@ -1,2 +1,0 @@
-/** How much of the coordinators' logs the given copies are known to cover. */
-package org.logdiff.analysis.evidence.witness.coverage;

@@ -1,2 +1,0 @@
-/** Lets the commands search records by their headers and by their decoded text. */
-package org.logdiff.analysis.inspect.search;

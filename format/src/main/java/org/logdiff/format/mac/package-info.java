@@ -1,2 +1,0 @@
-/** The files that macOS adds to a copy. */
-package org.logdiff.format.mac;

@@ -1,2 +1,0 @@
-/** The space that a broker preallocates in its indexes. */
-package org.logdiff.format.preallocation;
