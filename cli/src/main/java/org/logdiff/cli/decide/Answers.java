@@ -137,6 +137,7 @@ public final class Answers {
                   file, given.tableDelimiter().get(), decisions, ofTables, copies, isWrittenSince));
           continue;
         }
+        file.requireUnicode();
         Set<String> inRows = ListLayout.topicsIn(file, topics);
         for (String topic :
             given.topic().isEmpty() && !inRows.isEmpty() ? inRows : Set.of(topicOf(given))) {

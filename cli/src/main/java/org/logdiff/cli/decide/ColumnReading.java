@@ -34,7 +34,7 @@ final class ColumnReading implements ListReading {
 
   @Override
   public Optional<String> entryFor(KnownKey key) {
-    return spelling.of(key).filter(text -> ListColumn.canHold(column.layout().file(), text));
+    return spelling.of(key).filter(ListColumn::canHold);
   }
 
   @Override

@@ -174,11 +174,7 @@ final class FieldMatch {
     KeyFields own = fieldsOf.apply(key);
     List<String> values = new ArrayList<>();
     for (int i = 0; i < fields.size(); i++) {
-      types
-          .get(i)
-          .read(textOf(own, i))
-          .filter(value -> ListColumn.canHold(rows.layout().file(), value))
-          .ifPresent(values::add);
+      types.get(i).read(textOf(own, i)).filter(ListColumn::canHold).ifPresent(values::add);
     }
     return Optional.of(values)
         .filter(any -> values.size() == fields.size() && own.byName().size() == fields.size());

@@ -199,6 +199,11 @@ public final class FilledTable {
   }
 
   private void take(List<String> cells, long line, SavedIndex ids) throws BadInput {
+    if (head != null && !cell(cells, DECISION).isEmpty()) {
+      for (String column : List.of(ID, DECISION, KEY)) {
+        file.requireUnicode(cell(cells, column), line);
+      }
+    }
     int number = head == null ? -1 : ids.numberOf(cell(cells, ID));
     if (number < 0) {
       takeOther(cells, line);

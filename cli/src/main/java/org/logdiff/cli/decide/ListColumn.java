@@ -18,11 +18,10 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
   private record Match(ListColumn column, List<KnownKey> missing, long found) {}
 
   /** Whether a line of a file can hold this key so that it is read back unchanged. */
-  static boolean canHold(TextFile file, String key) {
+  static boolean canHold(String key) {
     return !key.isEmpty()
         && key.equals(key.strip())
-        && key.chars()
-            .noneMatch(each -> Character.isISOControl(each) || (each > '~' && !file.isUnicode()));
+        && key.chars().noneMatch(Character::isISOControl);
   }
 
   /**
@@ -86,8 +85,7 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
     Digests spelled = new Digests();
     List<KnownKey> wanted =
         undisputed.stream()
-            .filter(
-                key -> spelling.of(key).filter(text -> canHold(layout.file(), text)).isPresent())
+            .filter(key -> spelling.of(key).filter(ListColumn::canHold).isPresent())
             .toList();
     if (wanted.isEmpty()) {
       return List.of();

@@ -43,8 +43,11 @@ public final class SavedFile implements SavedKeys {
 
   public SavedFile(Path path) throws IOException {
     file = TextFile.of(path);
-    if (!file.isUnicode()) {
-      throw new BadInput(path + " is not in UTF-8 any more. Give the file as logdiff wrote it.");
+    if (file.strayLine().isPresent()) {
+      throw new BadInput(
+          path,
+          file.strayLine().getAsLong(),
+          "the file is not in UTF-8 any more. Give it as logdiff wrote it.");
     }
     try (BufferedReader lines = file.open()) {
       int number = 0;

@@ -3,35 +3,33 @@ package org.logdiff.cli.decide;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.cli.file.InputText;
+import org.logdiff.cli.file.Unicode;
 
 /**
  * A text file of any size, as an editor, a shell or a spreadsheet has saved it. Unlike {@link
  * InputText}, it changes no character, because the text has keys.
  *
  * @param content the file itself, or a workbook's cells as CSV
+ * @param strayLine the first line with a byte that is not UTF-8
  * @param hiddenRows how many rows with content a workbook hides
  * @param dayZero the day from which a workbook counts its dates; empty for other files
  */
 record TextFile(
-    Path path, Path content, Charset charset, long hiddenRows, Optional<LocalDate> dayZero) {
+    Path path, Path content, OptionalLong strayLine, long hiddenRows, Optional<LocalDate> dayZero) {
   private static final int START_CHARS = 1 << 16;
 
   /** Takes a row's cells, and the number of its last line. */
@@ -47,32 +45,44 @@ record TextFile(
     try (InputStream in = Files.newInputStream(path)) {
       start = in.readNBytes(8);
     }
-    TextFile file = new TextFile(path, path, InputText.unicodeOf(start), 0, Optional.empty());
+    TextFile file =
+        new TextFile(
+            path,
+            path,
+            Unicode.lineOfStrayByte(() -> Files.newInputStream(path)),
+            0,
+            Optional.empty());
     if (InputText.isOfficeDocument(start) || file.start().indexOf('\0') >= 0) {
       throw new BadInput(
-          path + " is not plain text. In a spreadsheet, save it as CSV in UTF-8, or as .xlsx.");
+          path
+              + " is not plain text in UTF-8. Save it as UTF-8; in a spreadsheet, save it as CSV in UTF-8, or as .xlsx.");
     }
-    try (Reader strict = Files.newBufferedReader(path, file.charset)) {
-      strict.transferTo(Writer.nullWriter());
-      return file;
-    } catch (CharacterCodingException e) {
-      return new TextFile(path, path, InputText.LEGACY, 0, Optional.empty());
+    return file;
+  }
+
+  /** For a file in which any cell may be a key. */
+  void requireUnicode() throws BadInput {
+    if (strayLine.isPresent()) {
+      throw strayByteIn(strayLine.getAsLong());
     }
   }
 
-  /** Otherwise the code page is a guess, and only ASCII is certain. */
-  boolean isUnicode() {
-    return !charset.equals(InputText.LEGACY);
+  /** For a file in which only some cells count. */
+  void requireUnicode(String cell, long line) throws BadInput {
+    if (strayLine.isPresent() && cell.indexOf(Unicode.REPLACEMENT) >= 0) {
+      throw strayByteIn(line);
+    }
+  }
+
+  private BadInput strayByteIn(long line) {
+    return new BadInput(
+        path,
+        line,
+        "a byte is not UTF-8, which could change a key. Save the file as UTF-8; in a spreadsheet, as CSV in UTF-8, or as .xlsx.");
   }
 
   BufferedReader open() throws IOException {
-    BufferedReader text =
-        new BufferedReader(new InputStreamReader(Files.newInputStream(content), charset));
-    text.mark(1);
-    if (text.read() != '\uFEFF') {
-      text.reset();
-    }
-    return text;
+    return Unicode.reader(Files.newInputStream(content));
   }
 
   String start() throws IOException {

@@ -1,7 +1,5 @@
 package org.logdiff.cli.decide;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
@@ -16,6 +14,7 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.dhatim.fastexcel.reader.Cell;
@@ -148,7 +147,7 @@ final class Workbook {
         }
       }
     }
-    return new TextFile(file, csv, UTF_8, hiddenRows, Optional.of(dayZero));
+    return new TextFile(file, csv, OptionalLong.empty(), hiddenRows, Optional.of(dayZero));
   }
 
   private static BitSet columnsWithContent(Sheet sheet, int mostRows) throws IOException {

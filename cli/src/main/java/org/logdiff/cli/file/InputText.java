@@ -1,23 +1,15 @@
 package org.logdiff.cli.file;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Arrays;
 
 /**
- * A small text that somebody has written or saved, in whatever encoding and with whatever ends of
- * lines the editor, shell or spreadsheet gave it.
+ * A small text that somebody has written or saved, with whatever ends of lines the editor, shell or
+ * spreadsheet gave it.
  */
 public final class InputText {
-  /** For text that is not Unicode. */
-  public static final Charset LEGACY = Charset.forName("windows-1252");
-
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
   private static final byte[] ZIP = {'P', 'K', 3, 4};
   private static final byte[] RTF = {'{', '\\', 'r', 't', 'f'};
 
@@ -47,49 +39,22 @@ public final class InputText {
    * keyboard.
    */
   static String decoded(byte[] bytes) throws IOException {
-    String text = text(bytes);
+    String text = Unicode.text(bytes);
     if (text.indexOf('\0') >= 0) {
-      throw new IOException("not plain text");
+      throw new IOException("not plain text in UTF-8; save it as UTF-8");
     }
     // Letters and blanks of full width, as East Asian keyboards type them, become ordinary ones.
     return Normalizer.normalize(text, Normalizer.Form.NFKC)
-        .replace(String.valueOf(BYTE_ORDER_MARK), "")
         .replaceAll("\r\n?|[\u0085\u2028\u2029]", "\n")
         .replaceAll(COLOUR_CODE, "")
         .replaceAll(QUOTATION, "")
-        .replaceAll("[\u200b\u200e\u200f\u2060]", "")
+        .replaceAll("[\u200b\u200e\u200f\u2060\ufeff]", "")
         .replaceAll("[\u201c\u201d\u201e\u00ab\u00bb]", "\"")
         .replaceAll("[\u2018\u2019\u201a]", "'");
   }
 
   public static boolean isOfficeDocument(byte[] start) {
     return startsWith(start, ZIP) || startsWith(start, RTF);
-  }
-
-  /** The encoding of a text that begins with these bytes, if that text is Unicode. */
-  public static Charset unicodeOf(byte[] bytes) {
-    if (bytes.length >= 2) {
-      int first = bytes[0] & 0xff;
-      int second = bytes[1] & 0xff;
-      if (first == 0xff && second == 0xfe || first != 0 && second == 0) {
-        return StandardCharsets.UTF_16LE; // as PowerShell writes with >
-      }
-      if (first == 0xfe && second == 0xff || first == 0 && second != 0) {
-        return StandardCharsets.UTF_16BE;
-      }
-    }
-    return StandardCharsets.UTF_8;
-  }
-
-  private static String text(byte[] bytes) {
-    if (!unicodeOf(bytes).equals(StandardCharsets.UTF_8)) {
-      return new String(bytes, unicodeOf(bytes));
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      return new String(bytes, LEGACY);
-    }
   }
 
   private static boolean startsWith(byte[] bytes, byte[] start) {

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.cli.file.InputText;
+import org.logdiff.cli.file.Unicode;
 
 /**
  * The file of {@code --known}: a list of fingerprints, an earlier report in any format, or a
@@ -88,7 +89,8 @@ public final class KnownFindings {
     IOException notAnEntry = null;
     for (int number = 1; number <= lines.size(); number++) {
       String line = lines.get(number - 1);
-      String lower = line.toLowerCase(Locale.ROOT);
+      // All that counts is ASCII, so a stray byte is at most a blank or a quote of a code page.
+      String lower = line.toLowerCase(Locale.ROOT).replace(Unicode.REPLACEMENT, ' ');
       String content = format.withoutComment(lower);
       String comment = lower.substring(content.length());
       List<String> fingerprints = format.fingerprints(content);
@@ -107,10 +109,16 @@ public final class KnownFindings {
       } else if (REPORT_TEXT.matcher(content).find()) {
         isReport = true;
       } else if (notAnEntry == null && !LIST_HEADING.matcher(content).matches()) {
+        String written = COMMENT.split(line, 2)[0].strip();
         notAnEntry =
             new IOException(
-                "line %d: '%s' is not a fingerprint (24 hexadecimal digits)"
-                    .formatted(number, COMMENT.split(line, 2)[0].strip()));
+                "line %d: '%s' is not a fingerprint (24 hexadecimal digits)%s"
+                    .formatted(
+                        number,
+                        written,
+                        written.indexOf(Unicode.REPLACEMENT) < 0
+                            ? ""
+                            : "; save the file as UTF-8"));
       }
     }
     if (notAnEntry != null && !isReport) {

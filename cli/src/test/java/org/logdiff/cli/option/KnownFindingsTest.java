@@ -105,8 +105,22 @@ class KnownFindingsTest {
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void encodings(String encoding) throws IOException {
     Charset charset = Charset.forName(encoding);
-    assertEquals(Set.of(ONE, TWO), read((ONE + "\r\n" + TWO).getBytes(charset)));
     assertEquals(Set.of(ONE, TWO), read(("\uFEFF" + ONE + "\r" + TWO).getBytes(charset)));
+  }
+
+  @Test
+  void noEncodingIsGuessed() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    assertEquals(Set.of(ONE), read(("“" + ONE + "” # geprüft").getBytes(windows)));
+    assertEquals(Set.of(TWO), read((ONE + " # until\u00a02001-01-01\n" + TWO).getBytes(windows)));
+    assertEquals(
+        "line 2: 'gepr\uFFFDft' is not a fingerprint (24 hexadecimal digits); save the file as UTF-8",
+        assertThrows(IOException.class, () -> read((ONE + "\ngeprüft").getBytes(windows)))
+            .getMessage());
+    assertEquals(
+        "not plain text in UTF-8; save it as UTF-8",
+        assertThrows(IOException.class, () -> read(ONE.getBytes(Charset.forName("UTF-16LE"))))
+            .getMessage());
   }
 
   @Test

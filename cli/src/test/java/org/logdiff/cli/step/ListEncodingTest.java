@@ -88,6 +88,33 @@ class ListEncodingTest {
     }
   }
 
+  @Test
+  void aListInACodePageIsRefusedAtItsFirstStrayByte() throws IOException {
+    save("%s", List.of("London", "Oslo"), "Gone");
+    assertSays(
+        topic.answer(1, "list.txt", list(city -> city, "London", "Oslo").getBytes(WINDOWS)),
+        "line 3",
+        "Save the file as UTF-8");
+  }
+
+  @Test
+  void aTableInACodePageIsRefusedOnlyForAKeyThatIsDecided() throws IOException {
+    save("%s", List.of("London", "Oslo"), "Gone");
+    String blank = topic.blankTable().substring(1);
+    topic.answer(0, "table.csv", filled(blank, "Gone"));
+    assertEquals(1, deletions());
+    assertSays(
+        topic.answer(1, "table.csv", filled(blank, "Zürich")), ", line ", "Save the file as UTF-8");
+  }
+
+  private static byte[] filled(String table, String deleted) {
+    return table
+        .lines()
+        .map(row -> row.contains(deleted) ? row.replaceFirst(",", ",delete") : row)
+        .collect(Collectors.joining("\n"))
+        .getBytes(WINDOWS);
+  }
+
   private void save(String key, List<String> undisputed, String deleted) throws IOException {
     topic.save(
         undisputed.stream().map(key::formatted).toList(),

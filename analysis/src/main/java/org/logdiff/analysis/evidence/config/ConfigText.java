@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.config.ConfigScope.Level;
 import org.logdiff.analysis.evidence.words.NearestNames;
 
@@ -39,6 +40,8 @@ final class ConfigText {
 
   /** How kafka-configs.sh begins the line of one setting. */
   private static final Pattern CONFIGURED = Pattern.compile("[-\\s\"'`]*[\\w.-]+\\s*=");
+
+  private static final Pattern PROPERTY = Pattern.compile("([\\w.-]+)\\s*=");
 
   private static final Pattern KAFKA_TOPIC =
       Pattern.compile("\\bkind[\"']?\\s*:\\s*[\"']?KafkaTopic\\b");
@@ -86,6 +89,7 @@ final class ConfigText {
    * @throws InvalidConfigException if it says nothing that matters here
    */
   static ConfigText read(String text) throws InvalidConfigException {
+    refuseStrayBytes(text);
     ConfigText read = new ConfigText();
     if (KAFKA_TOPIC.matcher(text).find()) {
       KafkaResources resources = KafkaResources.read(text);
@@ -120,6 +124,37 @@ final class ConfigText {
               + read.notes.stream().map(note -> "; " + note).collect(Collectors.joining()));
     }
     return read;
+  }
+
+  /**
+   * A byte that was not UTF-8 arrives here as U+FFFD. It is harmless in a comment, and in the value
+   * of a property that logdiff does not use. Anywhere else it could hide or change a name.
+   */
+  private static void refuseStrayBytes(String text) throws InvalidConfigException {
+    List<String> lines = joined(text);
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      if (!isComment(line) && value(line).indexOf('\uFFFD') >= 0 && !isUnusedProperty(line)) {
+        throw new InvalidConfigException(
+            "line " + (i + 1) + " has a byte that is not UTF-8; save the file as UTF-8");
+      }
+    }
+  }
+
+  private static boolean isComment(String line) {
+    return Stream.of("#", "!", "//").anyMatch(line::startsWith);
+  }
+
+  private static boolean isUnusedProperty(String line) {
+    Matcher property = PROPERTY.matcher(line);
+    if (!property.lookingAt() || NEXT_PAIR.matcher(line).find()) {
+      return false;
+    }
+    String name = name(property.group(1));
+    return ConfigKey.named(name).isEmpty()
+        && !NodeFile.NAMES.contains(name)
+        && !NodeFile.OF_FOLLOWER_READS.contains(name)
+        && !CLUSTER_ID_NAMES.contains(name);
   }
 
   GivenText content() {
@@ -161,10 +196,7 @@ final class ConfigText {
   }
 
   private void line(int number, String line) throws InvalidConfigException {
-    if (line.isBlank()
-        || "#!".indexOf(line.charAt(0)) >= 0
-        || line.startsWith("//")
-        || listing.takes(number, line)) {
+    if (line.isBlank() || isComment(line) || listing.takes(number, line)) {
       return;
     }
     Matcher heading = ENTITY.matcher(line);
@@ -225,7 +257,8 @@ final class ConfigText {
             .filter(id -> id.matches("[\\w-]{22}"))
             .findFirst()
             .orElse(null);
-    String nodeId = loose.getOrDefault("node.id", loose.getOrDefault("broker.id", ""));
+    String nodeId =
+        GivenValue.plain(loose.getOrDefault("node.id", loose.getOrDefault("broker.id", "")));
     ConfigScope file = new ConfigScope(Level.BROKER_FILE, nodeId.matches("\\d+") ? nodeId : "");
     boolean isBrokerFile = OF_BROKER_FILE.stream().anyMatch(loose::containsKey);
     loose.forEach(

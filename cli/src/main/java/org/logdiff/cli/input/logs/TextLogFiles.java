@@ -3,9 +3,6 @@ package org.logdiff.cli.input.logs;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -15,7 +12,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +22,7 @@ import java.util.regex.Pattern;
 import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.file.Unicode;
 import org.logdiff.cli.input.unpack.PackedFiles;
 import org.logdiff.format.privacy.Shown;
 
@@ -172,21 +169,16 @@ public final class TextLogFiles {
     }
   }
 
-  /**
-   * PowerShell writes UTF-16. The recognised lines are ASCII, so every other encoding can be read
-   * as Latin-1.
-   */
+  /** The recognised lines are ASCII, so a stray byte changes none of them. */
   private void readText(String name, String folder, BufferedInputStream in) throws IOException {
-    in.mark(2);
-    String start = HexFormat.of().formatHex(in.readNBytes(2));
+    in.mark(1);
+    boolean isEmpty = in.read() < 0;
     in.reset();
-    Charset charset =
-        start.matches("fffe|feff") ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
     files++;
     String shown = numbered(name);
-    long recognised = logs.read(shown, folder, new InputStreamReader(in, charset));
+    long recognised = logs.read(shown, folder, Unicode.reader(in));
     lines += recognised;
-    if (recognised == 0 && !start.isEmpty()) {
+    if (recognised == 0 && !isEmpty) {
       unrecognised.add(shown);
     }
   }

@@ -3,9 +3,9 @@ package org.logdiff.cli.output.decode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.command.compare.HeldReplicas;
 import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.file.Unicode;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The schemas and descriptor sets that {@code --schemas} names. */
@@ -166,13 +168,17 @@ final class GivenSchemas {
   private void file(Path file) throws IOException {
     byte[] bytes = InputFile.readAll(file, DecodingLimits.SCHEMA_BYTES);
     String name = name(file);
-    Optional<String> text =
-        JsonOutput.utf8(ByteBuffer.wrap(bytes)).map(all -> all.replaceFirst("^\uFEFF", ""));
-    if (name.endsWith(".proto")) {
-      proto(file, text.orElseThrow(() -> new IOException("it is not text in UTF-8")));
+    String text = Unicode.text(bytes);
+    OptionalLong strayLine = Unicode.lineOfStrayByte(() -> new ByteArrayInputStream(bytes));
+    boolean isProto = name.endsWith(".proto");
+    if (strayLine.isPresent() && (isProto || TEXT.matcher(name).matches())) {
+      throw new IOException(
+          "line " + strayLine.getAsLong() + " is not text in UTF-8; save the file as UTF-8");
+    } else if (isProto) {
+      proto(file, text);
     } else if (TEXT.matcher(name).matches()
-        || text.filter(all -> all.startsWith("{") || all.startsWith("[")).isPresent()) {
-      json(file, text.orElseThrow(() -> new IOException("it is not text in UTF-8")));
+        || (strayLine.isEmpty() && (text.startsWith("{") || text.startsWith("[")))) {
+      json(file, text);
     } else {
       ProtobufDescriptors.check(bytes);
       descriptorSets.add(bytes);
