@@ -82,7 +82,7 @@ final class ComparedPartitions {
   private void noteFaultyIndexes(Assessment partition) {
     partition.findings().stream()
         .filter(each -> KindTable.faultyPartOf(each) == FaultyPart.INDEX)
-        .filter(each -> FindingCertainty.of(each) == FindingCertainty.PROVEN)
+        .filter(each -> each.certainty() == FindingCertainty.PROVEN)
         .map(Finding::replica)
         .distinct()
         .forEach(

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
@@ -87,7 +87,7 @@ class MergedSegmentTest {
   }
 
   private static boolean isDoubted(Finding finding) {
-    return finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN);
+    return finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY);
   }
 
   private static PartitionReport compare(String history, long cleanedTo, boolean mayHaveRun) {

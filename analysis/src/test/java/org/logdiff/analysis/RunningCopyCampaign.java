@@ -15,7 +15,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.InvalidConfigException;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
@@ -25,6 +24,7 @@ import org.logdiff.analysis.model.OneFault;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.RunningCopy;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -168,7 +168,7 @@ final class RunningCopyCampaign {
 
   private static boolean namesCopy(Finding finding) {
     return finding.mayBeOfIncompleteCopy()
-        || finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY);
+        || finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN);
   }
 
   private void count(String row) {

@@ -29,6 +29,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -36,7 +37,6 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
@@ -214,10 +214,7 @@ class FindingPageStepsTest {
                         FindingDetail.Fact.LOST_IN_LEADER_CHANGE,
                         kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
                     .with(FindingDetail.Fact.FIRST_WAS_USED_LAST, true))
-            .readings(
-                kind == FindingKind.MISSING_SEGMENT
-                    ? List.of(new Reading(kind, List.of()))
-                    : List.of());
+            .doubtedIf(kind == FindingKind.MISSING_SEGMENT, CopyDoubt.Reason.FILE_LEFT_OUT);
     List<Finding> findings = List.of(finding.build());
     boolean isAway =
         meaning.isOfReplicaBehind() || (meaning == KindMeaning.CONTRADICTION && !isOfAll);

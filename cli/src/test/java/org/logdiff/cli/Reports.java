@@ -143,7 +143,7 @@ public final class Reports {
                     17,
                     null,
                     "the log was cleaned up to offset 31")))
-        .readings(
+        .causes(
             List.of(
                 new Reading(FindingKind.LOST_TOMBSTONE, List.of("no retention ran")),
                 new Reading(

@@ -19,7 +19,6 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -50,6 +49,7 @@ import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.analysis.evidence.replica.walk.WorkThreads;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -232,7 +232,7 @@ public final class Checkup {
                 new NotExamined(
                     each.replica(),
                     "the missing end of " + Shown.partition(checked.partition()),
-                    (each.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)
+                    (each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
                             ? "unless the broker was running, "
                             : "")
                         + "it is lost if this replica is elected. Run logdiff start before any broker starts",

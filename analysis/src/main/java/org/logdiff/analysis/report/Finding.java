@@ -1,7 +1,9 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 
@@ -21,10 +23,12 @@ import org.logdiff.analysis.evidence.bulk.LazyList;
  * @param reasoning why we say so, in order
  * @param assumptions what an inference rests on; empty for an observation
  * @param effects what consumers see
- * @param readings if several remain: all of them, the likelier first; else empty
+ * @param causes what can have happened on the brokers if several causes remain, the likelier first;
+ *     else empty
+ * @param doubt null unless the finding may be a fault of the copy
  * @param picture null if there is nothing to draw
  * @param timeline when it happened, as far as is known: the clauses of one sentence, in order
- * @param fault the likeliest story as data; null if it tells of no event in a replica's life
+ * @param fault the most likely cause as data; null if it implies no event in a replica's life
  * @param detail for logdiff's own planning; its type is not exported
  */
 @SuppressWarnings("exports")
@@ -42,7 +46,8 @@ public record Finding(
     List<String> assumptions,
     List<Effect> effects,
     List<Exhibit> exhibits,
-    List<Reading> readings,
+    List<Reading> causes,
+    CopyDoubt doubt,
     Picture picture,
     List<TimelineEntry> timeline,
     Fault fault,
@@ -54,86 +59,8 @@ public record Finding(
     assumptions = LazyList.copyOf(assumptions);
     effects = LazyList.copyOf(effects);
     exhibits = LazyList.copyOf(exhibits);
-    readings = LazyList.copyOf(readings);
+    causes = LazyList.copyOf(causes);
     timeline = LazyList.copyOf(timeline);
-  }
-
-  /** Without a detail. */
-  public Finding(
-      FindingKind kind,
-      String fingerprint,
-      Confidence confidence,
-      String replica,
-      Long offset,
-      List<OffsetRange> candidateOffsets,
-      KeyEvidence key,
-      Long producerId,
-      String summary,
-      List<Step> reasoning,
-      List<String> assumptions,
-      List<Effect> effects,
-      List<Exhibit> exhibits,
-      List<Reading> readings,
-      Picture picture,
-      List<TimelineEntry> timeline,
-      Fault fault) {
-    this(
-        kind,
-        fingerprint,
-        confidence,
-        replica,
-        offset,
-        candidateOffsets,
-        key,
-        producerId,
-        summary,
-        reasoning,
-        assumptions,
-        effects,
-        exhibits,
-        readings,
-        picture,
-        timeline,
-        fault,
-        FindingDetail.NONE);
-  }
-
-  /** Without a fault. */
-  public Finding(
-      FindingKind kind,
-      String fingerprint,
-      Confidence confidence,
-      String replica,
-      Long offset,
-      List<OffsetRange> candidateOffsets,
-      KeyEvidence key,
-      Long producerId,
-      String summary,
-      List<Step> reasoning,
-      List<String> assumptions,
-      List<Effect> effects,
-      List<Exhibit> exhibits,
-      List<Reading> readings,
-      Picture picture,
-      List<TimelineEntry> timeline) {
-    this(
-        kind,
-        fingerprint,
-        confidence,
-        replica,
-        offset,
-        candidateOffsets,
-        key,
-        producerId,
-        summary,
-        reasoning,
-        assumptions,
-        effects,
-        exhibits,
-        readings,
-        picture,
-        timeline,
-        null);
   }
 
   /** The same finding by another event. */
@@ -152,20 +79,33 @@ public record Finding(
   }
 
   /**
-   * The same finding with other readings. If one of them says that something else has happened, or
-   * on another replica, the finding is no more than inferred.
+   * All possible causes if several remain, or else none. An incomplete copy comes first, because it
+   * must be checked before all else.
    */
-  public Finding with(List<Reading> otherReadings) {
+  public List<Reading> readings() {
+    if (!mayBeOfIncompleteCopy()) {
+      return causes;
+    }
+    Stream<Reading> ofBrokers =
+        causes.isEmpty() && isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)
+            ? Stream.of(new Reading(kind, List.of("the brokers' own files are the same")))
+            : causes.stream();
+    return Stream.concat(Stream.of(doubt.listed().asCause()), ofBrokers).toList();
+  }
+
+  /**
+   * The same finding with other causes. If something else can have happened, or on another replica,
+   * the finding is no more than inferred.
+   */
+  public Finding withCauses(List<Reading> others) {
+    Finding changed = toBuilder().causes(others).build();
     boolean isOneOfSeveral =
-        otherReadings.stream()
+        changed.readings().stream()
             .anyMatch(
-                reading ->
-                    reading.kind() != kind
-                        || (reading.replica() != null && !reading.replica().equals(replica)));
-    return toBuilder()
-        .readings(otherReadings)
-        .confidence(isOneOfSeveral ? Confidence.INFERRED : confidence)
-        .build();
+                each ->
+                    each.kind() != kind
+                        || (each.replica() != null && !each.replica().equals(replica)));
+    return isOneOfSeveral ? changed.inferredFrom(assumptions) : changed;
   }
 
   /** The same finding with another detail. */
@@ -183,9 +123,25 @@ public record Finding(
     return toBuilder().effects(others).build();
   }
 
-  /** Whether by its first reading nothing is wrong with a broker: files were not copied whole. */
+  /** Whether the evidence proves that the finding's replica is at fault. */
+  public FindingCertainty certainty() {
+    return FindingCertainty.of(this);
+  }
+
+  public boolean isDoubted(CopyDoubt.Reason reason) {
+    return doubt != null && doubt.has(reason);
+  }
+
+  /** Whether it is a possible cause that files were not copied whole, and no broker is at fault. */
   public boolean mayBeOfIncompleteCopy() {
-    return !readings.isEmpty() && readings.get(0).kind() == FindingKind.MISSING_SEGMENT;
+    return doubt != null && doubt.listed() != null;
+  }
+
+  /** The replica whose copy may be incomplete; empty if none may be. */
+  public Optional<String> incompleteCopy() {
+    return Optional.ofNullable(doubt)
+        .map(CopyDoubt::listed)
+        .map(each -> each.replica() == null ? replica : each.replica());
   }
 
   /** The same finding, no surer than what it rests on. */
@@ -202,20 +158,16 @@ public record Finding(
 
   /** The same finding in other words. */
   public Finding withSummary(String other) {
-    return toBuilder(replica, other).build();
+    return toBuilder().summary(other).build();
   }
 
   /** The same finding, with another name for its replica. */
   public Finding withReplica(String name) {
-    return toBuilder(name, summary).build();
+    return toBuilder().replica(name).build();
   }
 
-  private FindingBuilder toBuilder() {
-    return toBuilder(replica, summary);
-  }
-
-  private FindingBuilder toBuilder(String name, String otherSummary) {
-    return new FindingBuilder(kind, fingerprint, name, otherSummary)
+  public FindingBuilder toBuilder() {
+    return new FindingBuilder(kind, fingerprint, replica, summary)
         .confidence(confidence)
         .among(offset, candidateOffsets)
         .key(key)
@@ -224,7 +176,8 @@ public record Finding(
         .assumptions(assumptions)
         .effects(effects)
         .exhibits(exhibits)
-        .readings(readings)
+        .causes(causes)
+        .doubt(doubt)
         .picture(picture)
         .timeline(timeline)
         .detail(detail)
@@ -238,8 +191,8 @@ public record Finding(
    */
   public Severity severity() {
     return kind.severity() == Severity.ERROR
-            && (detail.has(FindingDetail.Fact.COPY_MAY_BE_TORN)
-                || detail.has(FindingDetail.Fact.CUT_IN_RUNNING_COPY))
+            && (isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)
+                || isDoubted(CopyDoubt.Reason.CUT_WHILE_RUNNING))
         ? Severity.WARNING
         : kind.severity();
   }

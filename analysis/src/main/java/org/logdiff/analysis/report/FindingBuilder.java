@@ -9,10 +9,10 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
  * observation unless another confidence is given.
  */
 public final class FindingBuilder {
-  private final FindingKind kind;
+  private FindingKind kind;
   private final String fingerprint;
-  private final String replica;
-  private final String summary;
+  private String replica;
+  private String summary;
   private Confidence confidence = Confidence.OBSERVED;
   private Long offset;
   private List<OffsetRange> candidateOffsets = List.of();
@@ -22,7 +22,8 @@ public final class FindingBuilder {
   private List<String> assumptions = List.of();
   private List<Effect> effects = List.of();
   private List<Exhibit> exhibits = List.of();
-  private List<Reading> readings = List.of();
+  private List<Reading> causes = List.of();
+  private CopyDoubt doubt;
   private Picture picture;
   private FindingDetail detail = FindingDetail.NONE;
   private List<String> aliases = List.of();
@@ -41,6 +42,21 @@ public final class FindingBuilder {
     this.replica = replica;
     this.summary = summary;
     event = KindTable.of(kind).event();
+  }
+
+  public FindingBuilder kind(FindingKind other) {
+    kind = other;
+    return this;
+  }
+
+  public FindingBuilder replica(String name) {
+    replica = name;
+    return this;
+  }
+
+  public FindingBuilder summary(String other) {
+    summary = other;
+    return this;
   }
 
   public FindingBuilder confidence(Confidence howSure) {
@@ -94,9 +110,26 @@ public final class FindingBuilder {
     return this;
   }
 
-  public FindingBuilder readings(List<Reading> all) {
-    readings = all;
+  public FindingBuilder causes(List<Reading> all) {
+    causes = all;
     return this;
+  }
+
+  public FindingBuilder doubt(CopyDoubt other) {
+    doubt = other;
+    return this;
+  }
+
+  /**
+   * @param copy the replica whose copy is in doubt; null for the finding's own
+   */
+  public FindingBuilder doubted(CopyDoubt.Reason reason, String copy) {
+    return doubt(new CopyDoubt(reason, copy, doubt));
+  }
+
+  /** Doubts the copy of the finding's own replica. */
+  public FindingBuilder doubtedIf(boolean isSo, CopyDoubt.Reason reason) {
+    return isSo ? doubted(reason, null) : this;
   }
 
   public FindingBuilder picture(Picture drawn) {
@@ -159,7 +192,8 @@ public final class FindingBuilder {
         assumptions,
         effects,
         exhibits,
-        readings,
+        causes,
+        doubt,
         picture,
         timeline,
         event == null

@@ -77,7 +77,7 @@ class OverallRemedyTest {
   void aReadingThatBlamesAnotherTakesTheSourcesAway() {
     Finding disputed =
         finding(FindingKind.LOST_TOMBSTONE, "k2")
-            .with(
+            .withCauses(
                 List.of(
                     new Reading(FindingKind.LOST_TOMBSTONE, List.of()),
                     new Reading(FindingKind.UNEXPLAINED_LOSS, "k1", List.of())));

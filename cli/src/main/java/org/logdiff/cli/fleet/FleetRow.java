@@ -74,7 +74,7 @@ public record FleetRow(
           finding.fingerprint(),
           word(finding.severity()),
           word(finding.confidence()),
-          word(FindingCertainty.of(finding)),
+          word(finding.certainty()),
           names.stored(finding.replica()),
           finding.offset(),
           finding.timeline().stream().findFirst().map(TimelineEntry::fromMs).orElse(null),

@@ -20,7 +20,6 @@ import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
 import org.logdiff.analysis.diagnosis.assess.FaultyPart;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
@@ -30,6 +29,7 @@ import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -220,7 +220,8 @@ public final class StartRenderer {
    */
   private static Optional<String> shutdown(StartReport.StartedBroker broker, StartReport report) {
     boolean mayRun =
-        broker.findings().stream().anyMatch(each -> each.detail().has(Fact.MAY_BE_OF_RUNNING_COPY))
+        broker.findings().stream()
+                .anyMatch(each -> each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN))
             || isRunning(broker, report);
     return mayRun || broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
         ? Optional.empty()

@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -78,25 +79,15 @@ record StoredMarkers(List<StoredFindings> stored) {
     List<Step> reasoning = new ArrayList<>(finding.reasoning());
     reasoning.removeIf(step -> step.confidence() != Confidence.OBSERVED);
     reasoning.add(fromState(marker));
-    return new Finding(
-        marker == Lack.COMMIT ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER,
-        finding.fingerprint(),
-        Confidence.INFERRED,
-        finding.replica(),
-        finding.offset(),
-        finding.candidateOffsets(),
-        finding.key(),
-        finding.producerId(),
-        finding.summary() + "; an earlier run found that it is the " + marker + " marker",
-        reasoning,
-        finding.assumptions(),
-        finding.effects(),
-        finding.exhibits(),
-        List.of(),
-        finding.picture(),
-        finding.timeline(),
-        finding.fault(),
-        finding.detail());
+    return finding.toBuilder()
+        .kind(
+            marker == Lack.COMMIT ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER)
+        .confidence(Confidence.INFERRED)
+        .summary(finding.summary() + "; an earlier run found that it is the " + marker + " marker")
+        .reasoning(reasoning)
+        .causes(List.of())
+        .doubt(finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY) ? finding.doubt() : null)
+        .build();
   }
 
   private static Step fromState(Lack marker) {

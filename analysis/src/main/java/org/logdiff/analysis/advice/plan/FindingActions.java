@@ -48,6 +48,7 @@ import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.replica.ByProducer;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
@@ -257,7 +258,7 @@ final class FindingActions {
   }
 
   private boolean needsSimulatedStarts(Finding ofShortLog) {
-    return ofShortLog.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)
+    return ofShortLog.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
         ? assessment.facts().command().aboutToStart().isEmpty()
         : ofShortLog.detail().has(Fact.LOST_COMMITTED_END)
             && assessment.replicas().stream().noneMatch(assessment::isAboutToStart);
@@ -265,7 +266,7 @@ final class FindingActions {
 
   /** The check whose answer can make the finding void. */
   private Optional<Note> firstCheck(Finding finding) {
-    if (finding.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)) {
+    if (finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)) {
       return Optional.of(
           assessment.facts().command().aboutToStart().isEmpty()
               ? Note.ASK_WHETHER_RUNNING
@@ -442,7 +443,7 @@ final class FindingActions {
       case MISSING_INDEX ->
           finding.detail().has(Fact.INDEX_IS_BUILT_AT_START)
               ? List.of(Note.COPY_WHEN_STOPPED)
-              : finding.detail().has(Fact.MAY_HAVE_ESCAPED_COPY)
+              : finding.isDoubted(CopyDoubt.Reason.FILE_MAY_BE_NEWER)
                   ? List.of(COPY_AGAIN)
                   : List.of(COPY_AGAIN, REBUILD_INDEXES);
       case DAMAGED_METADATA_SNAPSHOT -> List.of(REPLACE_METADATA_SNAPSHOT);

@@ -34,6 +34,7 @@ import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -78,7 +79,7 @@ final class PartitionPlanner {
   }
 
   private static boolean isTorn(Finding finding) {
-    return finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN);
+    return finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY);
   }
 
   List<Action> actions() {

@@ -28,6 +28,7 @@ import org.logdiff.analysis.diagnosis.assess.KeyRepair;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
@@ -291,7 +292,7 @@ public enum Provision {
                   .anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_WRITES_MARKER));
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case SEGMENT_MAY_BE_REPLACED ->
-          finding(each -> each.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN));
+          finding(each -> each.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY));
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
       case START_TRUNCATES ->
           target ->

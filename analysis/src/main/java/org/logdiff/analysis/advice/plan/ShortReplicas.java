@@ -9,6 +9,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -88,7 +89,7 @@ public record ShortReplicas(Assessment partition) {
             .filter(KindMeaning::asksWhoIsCorrect)
             .allMatch(KindTable::lacksBeginning)
         && findings().stream()
-            .noneMatch(each -> each.detail().has(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
+            .noneMatch(each -> each.isDoubted(CopyDoubt.Reason.FIRST_SEGMENTS_LEFT_OUT))
         && (!refusesDeleteRecords()
             || (partition.placement().isKnown()
                 && replicas().stream().allMatch(each -> each.broker().nodeId() != null)));

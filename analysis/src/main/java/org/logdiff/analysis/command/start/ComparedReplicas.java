@@ -19,6 +19,7 @@ import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.words.Words;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -219,9 +220,7 @@ record ComparedReplicas(
                     .filter(
                         finding ->
                             (finding.kind() != FindingKind.MISSING_SEGMENT
-                                    && !finding
-                                        .detail()
-                                        .has(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED))
+                                    && !finding.isDoubted(CopyDoubt.Reason.FIRST_SEGMENTS_LEFT_OUT))
                                 || !settled.contains(finding.replica()))
                     .toList(),
                 partition.notExamined().stream()

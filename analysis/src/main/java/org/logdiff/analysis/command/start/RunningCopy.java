@@ -8,6 +8,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -67,9 +68,10 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
                 && (copy.mayStillRun() || copy.runsAgain()));
     if (isConditional) {
       return Optional.of(
-          finding
-              .withSummary("if the brokers are down: " + finding.summary())
-              .withDetail(finding.detail().with(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY, true)));
+          finding.toBuilder()
+              .summary("if the brokers are down: " + finding.summary())
+              .doubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN, null)
+              .build());
     }
     return Optional.of(
         hazard != null && hazard.concernsPendingDeletion() && isDown()

@@ -13,12 +13,12 @@ import org.logdiff.analysis.evidence.replica.walk.Batches;
 import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
 import org.logdiff.analysis.evidence.witness.copy.CopyLimits.LaterPass;
 import org.logdiff.analysis.evidence.witness.copy.StuckBySnapshots;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -31,9 +31,6 @@ import org.logdiff.format.layout.LogFileName;
  * not know how its evidence was copied.
  */
 public final class CopyDoubts {
-  private static final String CHANGED_DURING_COPY =
-      "the log changed while its files were copied, and the broker's replica is intact";
-
   private final List<Replica> replicas;
   private final boolean isCompacted;
   private final Cluster cluster;
@@ -107,7 +104,7 @@ public final class CopyDoubts {
 
   private Optional<Finding> withDoubt(Finding finding) throws IOException {
     int own = numberOf(finding.replica());
-    if (finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN)) {
+    if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)) {
       return Optional.of(finding);
     }
     if (KindTable.comparesIndexWithLog(finding) && own >= 0) {
@@ -128,7 +125,7 @@ public final class CopyDoubts {
   private int tornReplica(Finding finding, int own) throws IOException {
     KindMeaning meaning = KindMeaning.of(finding);
     if (finding.severity() == Severity.INFO
-        || finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)) {
+        || finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)) {
       return -1;
     }
     Optional<Exhibit> record = finding.exhibits().stream().findFirst();
@@ -330,22 +327,12 @@ public final class CopyDoubts {
         .orElse(-1);
   }
 
-  /** The copy becomes the finding's first cause, because it must be checked before all else. */
   private Finding doubted(Finding finding, int torn) {
     String name = replicas.get(torn).name();
-    List<Reading> causes = new ArrayList<>();
-    causes.add(
-        new Reading(
-            FindingKind.MISSING_SEGMENT,
-            name.equals(finding.replica()) ? null : name,
-            List.of(CHANGED_DURING_COPY)));
-    finding.readings().stream().skip(finding.mayBeOfIncompleteCopy() ? 1 : 0).forEach(causes::add);
-    if (causes.size() == 1) {
-      causes.add(new Reading(finding.kind(), List.of("the brokers' own files are the same")));
-    }
-    return finding
-        .with(causes)
-        .withDetail(finding.detail().with(FindingDetail.Fact.COPY_MAY_BE_TORN, true));
+    return finding.toBuilder()
+        .doubted(CopyDoubt.Reason.CHANGED_DURING_COPY, name.equals(finding.replica()) ? null : name)
+        .build()
+        .withCauses(finding.causes());
   }
 
   /**

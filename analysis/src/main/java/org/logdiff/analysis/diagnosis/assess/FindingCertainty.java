@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.assess;
 
 import java.util.Comparator;
 import java.util.List;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 
@@ -37,7 +38,7 @@ public enum FindingCertainty {
 
   /** A finding's summary with its certainty, which is known only after the summary is written. */
   public static String summaryOf(Finding finding) {
-    if (finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN)) {
+    if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)) {
       return finding.summary() + ", unless the log changed while its files were copied";
     }
     return of(finding) == PROBABLE && ReplicaStates.isOnlyProbable(finding)

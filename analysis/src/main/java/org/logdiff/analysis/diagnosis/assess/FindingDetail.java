@@ -220,16 +220,8 @@ public record FindingDetail(
     LOST_COMMITTED_END,
     /** Even the longest compared log ends below that high watermark. */
     END_LOST_ON_ALL,
-    /** The finding holds only if the brokers were down, and the files do not show that. */
-    MAY_BE_OF_RUNNING_COPY,
     /** Of a finding about {@code -delete} directories: their broker is known to be down. */
     BROKER_IS_DOWN,
-    /** A running broker may have created or renamed the file after its directory was listed. */
-    MAY_HAVE_ESCAPED_COPY,
-    /** The log cleaner may have replaced or merged the segment while its files were copied. */
-    COPY_MAY_BE_TORN,
-    /** A segment is cut in the copy of a broker that may have been running. */
-    CUT_IN_RUNNING_COPY,
     /** The controllers of a running cluster know whether the records were committed. */
     CONTROLLERS_KNOW,
     /** The later leader has the same batches at the same offsets. */
@@ -244,8 +236,6 @@ public record FindingDetail(
     FIRST_WAS_USED_LAST,
     /** The log dirs that were given for one broker name different node ids or cluster ids. */
     LOG_DIRS_OF_SEVERAL_NODES,
-    /** Kafka has not deleted the first segments, so perhaps only the copy lacks them. */
-    FIRST_FILES_MAY_BE_UNCOPIED,
     /**
      * The records that the replica lacks had expired under a lasting setting, which was then
      * raised.

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.assess;
 
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
@@ -32,7 +33,7 @@ public record KindTable(
    * A replica that holds another partition's log has nothing that only it has: it lacks its own.
    */
   public static KindTable of(Finding finding) {
-    if (finding.detail().has(FindingDetail.Fact.COPY_MAY_BE_TORN)) {
+    if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)) {
       return of(finding.kind()).undetermined(Consequence.COPY_MAY_BE_TORN);
     }
     if (finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS) {
@@ -43,7 +44,7 @@ public record KindTable(
                   ? Lack.ABORT
                   : Lack.ANY_MARKER);
     }
-    if (finding.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY)
+    if (finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
         && finding.kind() != FindingKind.START_SKIPS_MARKER
         && (finding.detail().hazard() == null
             || finding.detail().hazard().cause() != Hazard.Cause.OLDER_THAN_METADATA)) {

@@ -29,7 +29,7 @@ public record MarkerCertainty(
       return onAllReplicas(marker);
     }
     boolean isMissing =
-        FindingCertainty.of(finding) == PROVEN
+        finding.certainty() == PROVEN
             && (finding.detail().has(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE)
                 || !MissedKinds.mayBeTombstone(finding));
     boolean hasOneType = isMissing && MissedKinds.choice(finding).isEmpty();

@@ -152,10 +152,7 @@ public final class ReplicaStates {
     hasAlternative |= isInDoubt;
     isContradictory |=
         meaning == KindMeaning.CONTRADICTION || (meaning.isLack() && replica == null);
-    if (finding.mayBeOfIncompleteCopy()) {
-      of(Objects.requireNonNullElse(finding.readings().get(0).replica(), replica))
-          .add(ReplicaState.COPY_INCOMPLETE);
-    }
+    finding.incompleteCopy().ifPresent(copy -> of(copy).add(ReplicaState.COPY_INCOMPLETE));
     if (replica == null) {
       return;
     }

@@ -136,29 +136,31 @@ public final class CheckMapping {
         each(it.exhibits(), CheckMapping::stored),
         each(it.readings(), CheckMapping::stored),
         ifAny(it.fault(), CheckMapping::stored),
-        stored(it.detail()));
+        stored(it.detail(), FactMapping.namesOf(it)));
   }
 
   private static Finding restored(Stored.Finding it) {
     Fault fault = ifAny(it.fault(), CheckMapping::restored);
-    return new FindingBuilder(
-            FindingKind.valueOf(it.kind()),
-            requireNonNull(it.fingerprint()),
-            it.replica(),
-            requireNonNull(it.summary()))
-        .confidence(Confidence.valueOf(it.confidence()))
-        .among(it.offset(), it.candidateOffsets())
-        .producerId(it.producerId())
-        .reasoning(each(it.reasoning(), CheckMapping::restored))
-        .assumptions(it.assumptions())
-        .effects(each(it.effects(), CheckMapping::restored))
-        .exhibits(each(it.exhibits(), CheckMapping::restored))
-        .readings(each(it.readings(), CheckMapping::restored))
-        .event(ifAny(fault, Fault::event))
-        .assumedPlace(fault != null && fault.isPlaceAssumed())
-        .records(fault == null ? List.of() : fault.records())
-        .detail(it.detail() == null ? FindingDetail.NONE : restored(it.detail()))
-        .build();
+    Finding finding =
+        new FindingBuilder(
+                FindingKind.valueOf(it.kind()),
+                requireNonNull(it.fingerprint()),
+                it.replica(),
+                requireNonNull(it.summary()))
+            .confidence(Confidence.valueOf(it.confidence()))
+            .among(it.offset(), it.candidateOffsets())
+            .producerId(it.producerId())
+            .reasoning(each(it.reasoning(), CheckMapping::restored))
+            .assumptions(it.assumptions())
+            .effects(each(it.effects(), CheckMapping::restored))
+            .exhibits(each(it.exhibits(), CheckMapping::restored))
+            .causes(each(it.readings(), CheckMapping::restored))
+            .event(ifAny(fault, Fault::event))
+            .assumedPlace(fault != null && fault.isPlaceAssumed())
+            .records(fault == null ? List.of() : fault.records())
+            .detail(it.detail() == null ? FindingDetail.NONE : restored(it.detail()))
+            .build();
+    return FactMapping.addedTo(finding, orEmpty(ifAny(it.detail(), Stored.Detail::facts)));
   }
 
   private static Step restored(Stored.Step it) {
@@ -224,10 +226,10 @@ public final class CheckMapping {
         it.records());
   }
 
-  private static Stored.Detail stored(FindingDetail it) {
+  private static Stored.Detail stored(FindingDetail it, List<String> facts) {
     return new Stored.Detail(
         ifAny(it.hazard(), StartMapping::stored),
-        it.facts().stream().map(Enum::name).toList(),
+        facts,
         each(it.citations(), c -> new Stored.Citation(c.file(), c.line(), c.shows())),
         each(it.commits(), c -> new Stored.LostCommit(c.group(), c.partition(), c.offset())),
         each(it.shortIsrs(), CheckMapping::stored),
@@ -235,22 +237,11 @@ public final class CheckMapping {
   }
 
   private static FindingDetail restored(Stored.Detail it) {
-    FindingDetail detail =
-        FindingDetail.ofCommits(each(orEmpty(it.commits()), CheckMapping::restored))
-            .with(it.hazard() == null ? null : StartMapping.restored(it.hazard()))
-            .citing(each(orEmpty(it.citations()), CheckMapping::restored))
-            .withShortIsrs(each(orEmpty(it.shortIsrs()), CheckMapping::restored))
-            .withTimeout(ifAny(it.timeout(), CheckMapping::restored));
-    for (String fact : orEmpty(it.facts())) {
-      switch (fact) {
-        case "DATA_CAME_LATE",
-            "IS_RUNNING" -> {} // Earlier releases stored these, and nothing depends on them.
-        case "MAY_BE_OF_REPLACED_SEGMENT" ->
-            detail = detail.with(FindingDetail.Fact.COPY_MAY_BE_TORN, true);
-        default -> detail = detail.with(FindingDetail.Fact.valueOf(fact), true);
-      }
-    }
-    return detail;
+    return FindingDetail.ofCommits(each(orEmpty(it.commits()), CheckMapping::restored))
+        .with(it.hazard() == null ? null : StartMapping.restored(it.hazard()))
+        .citing(each(orEmpty(it.citations()), CheckMapping::restored))
+        .withShortIsrs(each(orEmpty(it.shortIsrs()), CheckMapping::restored))
+        .withTimeout(ifAny(it.timeout(), CheckMapping::restored));
   }
 
   private static FindingDetail.Citation restored(Stored.Citation it) {

@@ -20,6 +20,7 @@ import org.logdiff.analysis.evidence.replica.Copying;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.SegmentPath;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.index.OffsetIndexEntry;
@@ -120,12 +121,11 @@ final class IndexDensityCheck implements IndexCheck {
                         + "; lookups by timestamp then miss this segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
             .detail(
-                FindingDetail.NONE
-                    .with(FindingDetail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew)
-                    .with(
-                        FindingDetail.Fact.MAY_HAVE_ESCAPED_COPY,
-                        replica.copy().mayStillRun()
-                            && replica.copy().reason() != BrokerCopy.Reason.READ_IN_PLACE)));
+                FindingDetail.NONE.with(FindingDetail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew))
+            .doubtedIf(
+                replica.copy().mayStillRun()
+                    && replica.copy().reason() != BrokerCopy.Reason.READ_IN_PLACE,
+                CopyDoubt.Reason.FILE_MAY_BE_NEWER));
   }
 
   private Path file(LogFileName.Kind kind) {

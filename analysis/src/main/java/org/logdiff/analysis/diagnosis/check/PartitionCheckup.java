@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
@@ -42,6 +41,7 @@ import org.logdiff.analysis.evidence.replica.ReplicaSummaries;
 import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.evidence.replica.walk.SpareThreads;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -160,7 +160,8 @@ final class PartitionCheckup {
             .contradictionIn(source)
             .ifPresent(each -> notes.add(each.openNote(replica.name())));
       }
-      if (findings.listed().stream().anyMatch(each -> each.detail().has(Fact.COPY_MAY_BE_TORN))) {
+      if (findings.listed().stream()
+          .anyMatch(each -> each.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY))) {
         notes.add(CopyDoubts.noteOnPass(replica));
       }
       if (target.isWhole()

@@ -3,7 +3,6 @@ package org.logdiff.analysis.diagnosis.check;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
@@ -16,6 +15,7 @@ import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.privacy.Shown;
@@ -163,11 +163,10 @@ final class StoredOffsetsCheck implements ReplicaCheck {
     FindingDraft draft =
         findings
             .draft(kind, summary)
-            .detail(
-                FindingDetail.NONE.with(
-                    FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY,
-                    copying == Copying.MAY_EXPLAIN
-                        && checkpoint == OffsetCheckpoint.Kind.HIGH_WATERMARK))
+            .doubtedIf(
+                copying == Copying.MAY_EXPLAIN
+                    && checkpoint == OffsetCheckpoint.Kind.HIGH_WATERMARK,
+                CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
             .at(offset.getAsLong())
             .observed(
                 checkpoint.fileName()

@@ -16,6 +16,7 @@ import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Reading;
@@ -114,7 +115,8 @@ public enum Misdiagnosis {
         right.assumptions(),
         right.effects(),
         right.exhibits(),
-        right.readings().stream().map(each -> exchanged(each, right.replica(), replica)).toList(),
+        right.causes().stream().map(each -> exchanged(each, right.replica(), replica)).toList(),
+        exchanged(right.doubt(), right.replica(), replica),
         right.picture(),
         right.timeline(),
         right.fault(),
@@ -122,10 +124,23 @@ public enum Misdiagnosis {
   }
 
   private static Reading exchanged(Reading cause, String one, String other) {
-    if (Objects.equals(cause.replica(), one)) {
-      return cause.on(other);
+    return cause.on(exchanged(cause.replica(), one, other));
+  }
+
+  private static CopyDoubt exchanged(CopyDoubt doubt, String one, String other) {
+    return doubt == null
+        ? null
+        : new CopyDoubt(
+            doubt.reason(),
+            exchanged(doubt.replica(), one, other),
+            exchanged(doubt.earlier(), one, other));
+  }
+
+  private static String exchanged(String replica, String one, String other) {
+    if (Objects.equals(replica, one)) {
+      return other;
     }
-    return Objects.equals(cause.replica(), other) ? cause.on(one) : cause;
+    return Objects.equals(replica, other) ? one : replica;
   }
 
   private FindingKind of(FindingKind kind) {

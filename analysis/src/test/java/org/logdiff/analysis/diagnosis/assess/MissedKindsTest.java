@@ -26,7 +26,7 @@ class MissedKindsTest {
     List<Fault> lost = List.of(Fault.of(LifeEvent.LOST_SEGMENT, List.of()));
     return MissedKinds.isMissedOrLostWithSegment(
         finding(kind, "k2")
-            .readings(
+            .causes(
                 List.of(
                     new Reading(kind, List.of()),
                     new Reading(UNEXPLAINED_LOSS, other, List.of(), lost)))

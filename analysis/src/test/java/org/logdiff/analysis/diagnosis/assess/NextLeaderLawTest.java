@@ -7,7 +7,6 @@ import static org.logdiff.analysis.diagnosis.assess.StatedPartition.finding;
 import static org.logdiff.analysis.diagnosis.assess.StatedPartition.names;
 import static org.logdiff.analysis.report.FindingKind.LOST_COMMIT_MARKER;
 import static org.logdiff.analysis.report.FindingKind.LOST_TOMBSTONE;
-import static org.logdiff.analysis.report.FindingKind.MISSING_SEGMENT;
 import static org.logdiff.analysis.report.FindingKind.UNEXPLAINED_LOSS;
 
 import java.util.ArrayList;
@@ -19,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.advice.plan.RepairLeaders;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Reading;
 
 /** The leadership moves before a doubted fault is checked, so the move must suit both answers. */
 class NextLeaderLawTest {
@@ -92,9 +91,7 @@ class NextLeaderLawTest {
   /** As {@link CopyDoubts} leaves a finding that the copy of one replica would explain. */
   private static FindingBuilder doubted(FindingBuilder builder, String torn) {
     Finding found = builder.build();
-    return builder.readings(
-        List.of(
-            new Reading(MISSING_SEGMENT, torn.equals(found.replica()) ? null : torn, List.of()),
-            new Reading(found.kind(), List.of())));
+    return builder.doubted(
+        CopyDoubt.Reason.CHANGED_DURING_COPY, torn.equals(found.replica()) ? null : torn);
   }
 }

@@ -60,7 +60,7 @@ public final class StatedPartition {
 
   /** Adds a rival cause, by which another replica has missed a COMMIT marker. */
   public static FindingBuilder orBlaming(String other, FindingBuilder finding) {
-    return finding.readings(
+    return finding.causes(
         List.of(
             new Reading(finding.build().kind(), List.of()),
             new Reading(LOST_COMMIT_MARKER, other, List.of())));

@@ -73,7 +73,7 @@ class ReplacedSegmentLawTest {
         assertEquals(kinds(ofCrashed), kinds(findings), "a real fault can look the same");
         for (Finding finding : findings) {
           doubted++;
-          assertEquals(FindingCertainty.PROBABLE, FindingCertainty.of(finding), finding.summary());
+          assertEquals(FindingCertainty.PROBABLE, finding.certainty(), finding.summary());
           assertEquals(ClusterAction.COPY_AGAIN, result.plan().actions().get(0).type());
         }
       }
@@ -121,7 +121,7 @@ class ReplacedSegmentLawTest {
       }
       for (Finding finding : aboutIndexes(check(copy, Optional.of(true)))) {
         doubted++;
-        assertEquals(FindingCertainty.PROBABLE, FindingCertainty.of(finding), finding.summary());
+        assertEquals(FindingCertainty.PROBABLE, finding.certainty(), finding.summary());
       }
     }
     assertTrue(doubted > 0);

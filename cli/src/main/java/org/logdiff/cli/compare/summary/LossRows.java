@@ -121,9 +121,9 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
                   // Each marker that all replicas lack has a row of its own.
                   Objects.requireNonNullElse(finding.replica(), finding.fingerprint()),
                   finding.kind(),
-                  FindingCertainty.of(finding),
+                  finding.certainty(),
                   Symptom.stuckAt(finding).isPresent(),
-                  FindingCertainty.of(finding) == FindingCertainty.PROVEN
+                  finding.certainty() == FindingCertainty.PROVEN
                       && MissedKinds.choice(finding).isPresent()),
               any -> new ArrayList<>())
           .add(placed);

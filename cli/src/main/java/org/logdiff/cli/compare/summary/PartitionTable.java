@@ -91,7 +91,7 @@ public record PartitionTable(List<Line> lines) {
             .map(
                 each ->
                     each.finding().kind().id()
-                        + mark(FindingCertainty.of(each.finding()) != FindingCertainty.PROBABLE))
+                        + mark(each.finding().certainty() != FindingCertainty.PROBABLE))
             .distinct()
             .toList();
     return new Line(
@@ -124,8 +124,7 @@ public record PartitionTable(List<Line> lines) {
       return "unknown";
     }
     boolean isUndecided =
-        others.stream()
-            .anyMatch(each -> FindingCertainty.of(each.finding()) == FindingCertainty.UNDECIDED);
+        others.stream().anyMatch(each -> each.finding().certainty() == FindingCertainty.UNDECIDED);
     return marks.entrySet().stream()
             .map(each -> each.getKey() + each.getValue())
             .collect(Collectors.joining(", "))
@@ -181,7 +180,7 @@ public record PartitionTable(List<Line> lines) {
         findings.stream()
             .collect(
                 Collectors.partitioningBy(
-                    each -> FindingCertainty.of(each.finding()) == FindingCertainty.PROVEN));
+                    each -> each.finding().certainty() == FindingCertainty.PROVEN));
     return Stream.of(true, false)
         .filter(isProven -> !byProof.get(isProven).isEmpty())
         .map(

@@ -303,7 +303,7 @@ public final class ComparisonWords {
     return finding.key() == null || finding.key().bytes().equals(history.key())
         ? FindingCertainty.summaryOf(finding)
         : finding.replica()
-            + (FindingCertainty.of(finding) == FindingCertainty.PROVEN ? "" : " probably")
+            + (finding.certainty() == FindingCertainty.PROVEN ? "" : " probably")
             + " has the finding "
             + finding.kind().id()
             + " for this key, and for many others";

@@ -52,7 +52,7 @@ public record FindingJson(
         finding.fingerprint(),
         Names.of(finding.severity()),
         Names.of(finding.confidence()),
-        Names.of(FindingCertainty.of(finding)),
+        Names.of(finding.certainty()),
         finding.replica(),
         finding.offset(),
         finding.candidateOffsets().stream().map(Names::of).toList(),

@@ -18,6 +18,7 @@ import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.evidence.words.Words;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -76,7 +77,7 @@ final class FindingsOfKind implements CauseParagraph {
     }
     if (VerdictRule.of(List.of(first), List.of()) != Verdict.CONSISTENT
         || mayLackMetadata()
-        || first.detail().has(Fact.MAY_BE_OF_RUNNING_COPY)) {
+        || first.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)) {
       return Urgency.LEAVES_VERDICT_OPEN;
     }
     return first.severity() == Severity.WARNING ? Urgency.WARNING : Urgency.INFO;
@@ -224,7 +225,8 @@ final class FindingsOfKind implements CauseParagraph {
   private String point(PlacedFinding placed, boolean namesPartition) {
     Finding finding = placed.finding();
     boolean isGrave =
-        finding.severity() == Severity.ERROR || finding.detail().has(Fact.CUT_IN_RUNNING_COPY);
+        finding.severity() == Severity.ERROR
+            || finding.isDoubted(CopyDoubt.Reason.CUT_WHILE_RUNNING);
     return (namesPartition
                 && placed.partition() != null
                 && !finding.summary().startsWith(placed.partition() + ": ")

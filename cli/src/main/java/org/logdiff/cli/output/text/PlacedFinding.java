@@ -128,8 +128,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   }
 
   static boolean areProven(List<PlacedFinding> findings) {
-    return findings.stream()
-        .allMatch(each -> FindingCertainty.of(each.finding) == FindingCertainty.PROVEN);
+    return findings.stream().allMatch(each -> each.finding.certainty() == FindingCertainty.PROVEN);
   }
 
   /** Whether consumers fetch from the finding's replica although another one is the leader. */
@@ -147,7 +146,6 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
 
   /** Whether the effect holds only under the most likely cause. A stuck LSO is in the files. */
   boolean isEffectOnlyProbable() {
-    return FindingCertainty.of(finding) != FindingCertainty.PROVEN
-        && Symptom.of(finding) != Symptom.STUCK;
+    return finding.certainty() != FindingCertainty.PROVEN && Symptom.of(finding) != Symptom.STUCK;
   }
 }

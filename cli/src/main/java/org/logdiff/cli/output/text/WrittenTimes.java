@@ -40,7 +40,7 @@ public record WrittenTimes(List<Finding> findings) {
 
   private Optional<Finding> bestDated() {
     return findings.stream()
-        .filter(each -> of(each) != null && FindingCertainty.of(each) == FindingCertainty.PROVEN)
+        .filter(each -> of(each) != null && each.certainty() == FindingCertainty.PROVEN)
         .min(Comparator.comparingLong(each -> length(of(each))));
   }
 

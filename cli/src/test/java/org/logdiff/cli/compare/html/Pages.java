@@ -140,7 +140,7 @@ final class Pages {
               .assumptions(like.assumptions())
               .effects(like.effects())
               .exhibits(like.exhibits())
-              .readings(like.readings())
+              .causes(like.causes())
               .picture(like.picture())
               .timeline(
                   List.of(

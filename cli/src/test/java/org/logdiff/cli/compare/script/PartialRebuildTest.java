@@ -31,10 +31,10 @@ import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.PlanJson;
@@ -233,7 +233,7 @@ class PartialRebuildTest {
 
   private PartitionReport lostTombstone(String name) {
     ModelCluster.Topic topic = cluster.topic(name);
-    Finding finding = Reports.lostTombstone().with(List.of());
+    Finding finding = Reports.lostTombstone().withCauses(List.of());
     PartitionReport report =
         Compared.of(
             name,
@@ -241,7 +241,10 @@ class PartialRebuildTest {
             0,
             List.of(
                 doubted.contains(name)
-                    ? finding.with(List.of(new Reading(FindingKind.MISSING_SEGMENT, List.of())))
+                    ? finding.toBuilder()
+                        .doubted(CopyDoubt.Reason.SEGMENT_LEFT_OUT, null)
+                        .confidence(Confidence.INFERRED)
+                        .build()
                     : finding));
     Placement placement =
         new Placement(

@@ -116,7 +116,8 @@ class PlanScriptTest {
             9,
             0,
             List.of(
-                Reports.finding(FindingKind.MISSING_BEGINNING, Bytes.ofUtf8("K")).with(List.of())));
+                Reports.finding(FindingKind.MISSING_BEGINNING, Bytes.ofUtf8("K"))
+                    .withCauses(List.of())));
     write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan());
     execute();
     assertEquals("reassign 1,3,2", cluster.changes.get(0));
@@ -225,14 +226,14 @@ class PlanScriptTest {
   void aQuestionLeavesOnlyItsOwnTopicsPaused() throws Exception {
     ModelCluster.Topic bar = cluster.topic("bar");
     String before = cluster.state();
-    Finding lost = Reports.lostTombstone().with(List.of());
+    Finding lost = Reports.lostTombstone().withCauses(List.of());
     PartitionReport open =
         Compared.of(
             "bar",
             9,
             0,
             List.of(
-                lost.with(
+                lost.withCauses(
                     List.of(
                         new Reading(FindingKind.LOST_TOMBSTONE, List.of()),
                         new Reading(FindingKind.UNEXPLAINED_LOSS, "kafka1", List.of()),
@@ -506,7 +507,7 @@ class PlanScriptTest {
   @Test
   void aChangeThatItCanOnlyShowIsNamedAtTheEndOfEachRun() throws Exception {
     Finding finding =
-        Reports.finding(FindingKind.UNREACHABLE_LOG_END, Bytes.ofUtf8("K")).with(List.of());
+        Reports.finding(FindingKind.UNREACHABLE_LOG_END, Bytes.ofUtf8("K")).withCauses(List.of());
     write(
         "script",
         Comparison.resultOf(
@@ -635,7 +636,7 @@ class PlanScriptTest {
   }
 
   private static PartitionReport lostTombstone(String topic) {
-    return Compared.of(topic, 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+    return Compared.of(topic, 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
   }
 
   private void write(String name, Plan plan) throws Exception {

@@ -130,7 +130,7 @@ class RemedyScriptTest {
     FurtherKeys unchecked =
         new FurtherKeys(List.of(new FurtherKeys.Member(Bytes.ofUtf8("b"), 1, () -> "b", null)));
     Finding example =
-        Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("a")).with(List.of());
+        Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("a")).withCauses(List.of());
     List<Finding> loss = List.of(example.withDetail(example.detail().with(unchecked)));
     Assessment partition =
         Comparison.resultOf(
@@ -323,7 +323,7 @@ class RemedyScriptTest {
   private void prepare(String topic, long notListed, List<Bytes> keys) throws Exception {
     List<Finding> findings =
         keys.stream()
-            .map(key -> Reports.finding(FindingKind.LOST_TOMBSTONE, key).with(List.of()))
+            .map(key -> Reports.finding(FindingKind.LOST_TOMBSTONE, key).withCauses(List.of()))
             .toList();
     ScriptFile.write(
         "--remedy-script",

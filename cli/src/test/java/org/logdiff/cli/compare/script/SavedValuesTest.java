@@ -69,7 +69,7 @@ class SavedValuesTest {
         "BACKUP_DIR", Files.createDirectory(directory.resolve("the backups")).toString());
 
     PartitionReport report =
-        Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+        Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
     Premises stated = new Premises(List.of("only broker 2 was away"), List.of(), null);
     report = report.withBackground(report.background().withPremises(stated));
     StringWriter script = new StringWriter();

@@ -44,7 +44,7 @@ class SecondFailureTest {
   void writeScript() throws Exception {
     tools = new StandIns(directory, cluster);
     PartitionReport report =
-        Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+        Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
     StringWriter script = new StringWriter();
     new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
         .render(Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan(), script);

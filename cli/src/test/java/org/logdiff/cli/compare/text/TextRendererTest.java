@@ -295,7 +295,7 @@ class TextRendererTest {
             .assumptions(List.of(evil))
             .effects(List.of(new Effect(evil, evil, evil, List.of(evil), null)))
             .exhibits(List.of(exhibit))
-            .readings(List.of(new Reading(FindingKind.LOST_TOMBSTONE, List.of(evil))))
+            .causes(List.of(new Reading(FindingKind.LOST_TOMBSTONE, List.of(evil))))
             .picture(
                 new Picture(
                     List.of(evil),

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.Note;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.report.CopyDoubt;
 
 /** The words for the steps that need the operator's judgement. */
 record NoteWords(Subject subject) {
@@ -49,8 +49,7 @@ record NoteWords(Subject subject) {
           new AdviceBuilder(
                   (subject.findings().stream()
                               .allMatch(
-                                  each ->
-                                      each.detail().has(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY))
+                                  each -> each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN))
                           ? "If the brokers are down, start none yet:"
                           : "Before any broker starts,")
                       + " run logdiff start on all log dirs and follow its plan; then compare again")

@@ -9,6 +9,7 @@ import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
@@ -94,11 +95,9 @@ public final class MissingSegmentFinding {
                         + (offsets.last() + 1),
                     null),
                 new Step(Confidence.DERIVED, missing.why(), "5.5")))
-        .readings(
+        .doubted(CopyDoubt.Reason.FILE_LEFT_OUT, null)
+        .causes(
             List.of(
-                new Reading(
-                    kind,
-                    List.of("a file was left out of the copy, and the broker's replica is intact")),
                 new Reading(
                     FindingKind.UNEXPLAINED_LOSS,
                     List.of("the file is missing on the broker too"))))

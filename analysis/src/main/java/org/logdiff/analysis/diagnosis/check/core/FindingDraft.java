@@ -6,6 +6,7 @@ import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -31,6 +32,7 @@ public final class FindingDraft {
   private List<OffsetRange> candidates = List.of();
   private Long producerId;
   private long subject;
+  private CopyDoubt doubt;
   private FindingDetail detail = FindingDetail.NONE;
 
   public FindingDraft(CheckContext context, FindingKind kind, String summary) {
@@ -117,6 +119,11 @@ public final class FindingDraft {
     return this;
   }
 
+  public FindingDraft doubtedIf(boolean isSo, CopyDoubt.Reason reason) {
+    doubt = isSo ? new CopyDoubt(reason, null, doubt) : doubt;
+    return this;
+  }
+
   public FindingDraft exhibit(WalkedBatch batch, String shows) {
     return exhibit(
         batch.file(), batch.position(), batch.header().sizeBytes(), batch.baseOffset(), shows);
@@ -161,7 +168,8 @@ public final class FindingDraft {
         .effects(effects)
         .detail(detail)
         .exhibits(exhibits)
-        .readings(readings)
+        .causes(readings)
+        .doubt(doubt)
         .build();
   }
 }

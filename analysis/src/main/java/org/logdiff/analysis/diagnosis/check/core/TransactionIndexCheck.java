@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.transaction.PendingEntries;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.ProducerState;
@@ -18,6 +17,7 @@ import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.SegmentPath;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.FindingKind;
@@ -417,11 +417,10 @@ public final class TransactionIndexCheck implements BatchCheck {
             .draft(
                 FindingKind.TORN_TAIL,
                 "the log ends before an ABORT marker that its transaction index lists")
-            .detail(
-                FindingDetail.NONE.with(
-                    FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY,
-                    Copying.ofFileAhead(findings.context().replica(), entry.in().file())
-                        == Copying.MAY_EXPLAIN))
+            .doubtedIf(
+                Copying.ofFileAhead(findings.context().replica(), entry.in().file())
+                    == Copying.MAY_EXPLAIN,
+                CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
             .at(entry.entry().lastOffset())
             .observed("an entry says: " + entry.text())
             .exhibit(

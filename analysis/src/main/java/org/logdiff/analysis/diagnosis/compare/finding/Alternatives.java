@@ -16,7 +16,9 @@ import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedTombstone;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.replica.walk.CandidateOffsets;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Fault;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
@@ -70,6 +72,17 @@ record Alternatives(PartitionContext context) {
                         .map(cause -> words(each.difference(), cause).alternative())))
         .distinct()
         .toList();
+  }
+
+  /** If an incomplete copy is the most likely cause, it becomes the finding's doubt. */
+  static Finding withDoubt(Finding finding) {
+    List<Reading> causes = finding.causes();
+    return causes.isEmpty() || causes.get(0).kind() != FindingKind.MISSING_SEGMENT
+        ? finding
+        : finding.toBuilder()
+            .doubted(CopyDoubt.Reason.SEGMENT_LEFT_OUT, causes.get(0).replica())
+            .causes(causes.subList(1, causes.size()))
+            .build();
   }
 
   /** A copy that has left out a segment looks like a broker that has lost it. */

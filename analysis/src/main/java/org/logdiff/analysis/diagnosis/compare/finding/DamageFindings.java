@@ -22,6 +22,7 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.TailCase;
 import org.logdiff.analysis.evidence.replica.walk.SegmentOverlap;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -105,9 +106,6 @@ final class DamageFindings {
         .detail(
             FindingDetail.NONE
                 .with(FindingDetail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
-                .with(
-                    FindingDetail.Fact.CUT_IN_RUNNING_COPY,
-                    !ifCut.isEmpty() && replica.copy().mayHaveRun())
                 .with(FindingDetail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
         .reasoning(steps)
         .effects(
@@ -126,7 +124,12 @@ final class DamageFindings {
                     damage.length(),
                     null,
                     damage.field() + " stored " + damage.stored())))
-        .readings(isUnknownTail ? bothReadings() : ifCut)
+        .causes(isUnknownTail ? bothReadings() : ifCut)
+        .doubtedIf(
+            !ifCut.isEmpty(),
+            replica.copy().mayHaveRun()
+                ? CopyDoubt.Reason.CUT_WHILE_RUNNING
+                : CopyDoubt.Reason.FILE_CUT_SHORT)
         .build();
   }
 
@@ -178,9 +181,6 @@ final class DamageFindings {
         .map(
             cut ->
                 List.of(
-                    new Reading(
-                        FindingKind.MISSING_SEGMENT,
-                        List.of("the copy is incomplete, and the broker's own file is intact")),
                     new Reading(
                         FindingKind.DAMAGED_BATCH,
                         List.of("the broker's file has " + cut.sizeBytes() + " bytes too"))))

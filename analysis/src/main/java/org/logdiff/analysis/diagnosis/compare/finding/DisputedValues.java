@@ -76,7 +76,7 @@ final class DisputedValues {
         .reasoning(steps)
         .effects(new KeyView(key, context, transactions).effects())
         .exhibits(sides.exhibits)
-        .readings(readings)
+        .causes(readings)
         .picture(
             new Pictures(context)
                 .record(offset, holders, "value of the key", true)

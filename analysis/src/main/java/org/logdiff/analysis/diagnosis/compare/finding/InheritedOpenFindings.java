@@ -144,7 +144,7 @@ public final class InheritedOpenFindings {
             summary(loss, kind, replica, mayBeJoined(loss) ? null : offset, reopened))
         .aliases(context.aliases(kind, replica, loss.open().firstOffset()))
         .event(reopened.event())
-        .readings(reopened.readings(kind, replica.name()))
+        .causes(reopened.readings(kind, replica.name()))
         .assumedPlace(mayBeJoined(loss))
         .confidence(
             ASSUMED.containsKey(loss.proof()) || reopened != ReopenedTransaction.RULED_OUT

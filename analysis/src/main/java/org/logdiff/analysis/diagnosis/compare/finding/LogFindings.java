@@ -20,6 +20,7 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -215,6 +216,9 @@ public final class LogFindings {
         exhibits.batch(context.replicas().get(q), range.first(), "has the first of them");
       }
     }
+    boolean endsWithSegment =
+        replica.inventory().has(EvidenceKind.SEGMENT_BORDERS)
+            && replica.isSegmentBase(range.last() + 1);
     return new FindingBuilder(
             FindingKind.UNEXPLAINED_LOSS,
             context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, null, range.first()),
@@ -248,12 +252,10 @@ public final class LogFindings {
                     null,
                     "consumers never get " + Offsets.text(range) + " from it",
                     null)))
-        .readings(
-            replica.inventory().has(EvidenceKind.SEGMENT_BORDERS)
-                    && replica.isSegmentBase(range.last() + 1)
+        .doubtedIf(endsWithSegment, CopyDoubt.Reason.SEGMENT_LEFT_OUT)
+        .causes(
+            endsWithSegment
                 ? List.of(
-                    new Reading(
-                        FindingKind.MISSING_SEGMENT, List.of("a segment was left out of the copy")),
                     new Reading(
                         FindingKind.UNEXPLAINED_LOSS, List.of("it is missing on the broker too")))
                 : List.of())

@@ -11,6 +11,7 @@ import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.Copying;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
@@ -63,11 +64,14 @@ public record LostCommittedEnds(
     }
     FindingDetail detail = torn.detail().with(FindingDetail.Fact.LOST_COMMITTED_END, true);
     if (copying == Copying.MAY_EXPLAIN) {
-      return torn.withSummary(
+      return torn.toBuilder()
+          .summary(
               "the high watermark checkpoint of %s is ahead of its log, by %s"
                   .formatted(
                       replica.name(), Offsets.named(new OffsetRange(endOffset, highWatermark - 1))))
-          .withDetail(detail.with(FindingDetail.Fact.MAY_BE_OF_RUNNING_COPY, true));
+          .detail(detail)
+          .doubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN, null)
+          .build();
     }
     String own =
         "%s lacks %s, below its checkpointed high watermark"

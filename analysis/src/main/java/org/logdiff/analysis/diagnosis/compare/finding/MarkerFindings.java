@@ -203,8 +203,7 @@ public final class MarkerFindings {
         .assumptions(isObserved ? ASSUMPTIONS : assumptions)
         .effects(effects.of(part, loss.replica()))
         .exhibits(exhibits.toList())
-        .readings(
-            withSuspicions(kinds.readings(kind, loss), suspicions, kind.kind(), replica.name()))
+        .causes(withSuspicions(kinds.readings(kind, loss), suspicions, kind.kind(), replica.name()))
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
@@ -364,7 +363,7 @@ public final class MarkerFindings {
         .assumptions(assumptions)
         .effects(effects.of(part, r))
         .exhibits(exhibits.toList())
-        .readings(withSuspicions(readings, suspicions, kind, replica.name()))
+        .causes(withSuspicions(readings, suspicions, kind, replica.name()))
         .picture(picture(part, null, place.candidates().ranges()))
         .timeline(part.decision().map(Timeline::ofDecision).orElse(List.of()))
         .detail(detail)

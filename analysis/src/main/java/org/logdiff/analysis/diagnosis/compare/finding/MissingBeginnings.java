@@ -17,6 +17,7 @@ import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.replica.walk.Batches;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -193,9 +194,9 @@ public final class MissingBeginnings {
                     "once it has been the leader, no consumer gets " + offsets,
                     List.of(replica.name()),
                     null)))
+        .doubtedIf(mayLackFiles, CopyDoubt.Reason.FIRST_SEGMENTS_LEFT_OUT)
         .detail(
             FindingDetail.NONE
-                .with(FindingDetail.Fact.FIRST_FILES_MAY_BE_UNCOPIED, mayLackFiles)
                 .with(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
                 .with(
                     FindingDetail.Fact.RETENTION_MAY_BE_RAISED,

@@ -188,7 +188,7 @@ public final class PartingFindings {
             FindingKind.DIVERGED_TAIL,
             List.of(
                 "they were never committed, and only producers with acks=1 got an acknowledgement"));
-    return finding.with(
+    return finding.withCauses(
         kind == FindingKind.CONFLICTING_RECORD ? List.of(lost, harmless) : List.of(harmless, lost));
   }
 

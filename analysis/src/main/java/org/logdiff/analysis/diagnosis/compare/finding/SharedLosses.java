@@ -38,8 +38,8 @@ final class SharedLosses {
         finding ->
             finding.fault() == null || finding.replica() == null
                 ? finding
-                : finding.with(
-                    finding.readings().stream()
+                : finding.withCauses(
+                    finding.causes().stream()
                         .filter(cause -> !shared.blamesBoth(finding, cause))
                         .toList()));
   }

@@ -41,12 +41,12 @@ record SkippedMarkerReadings(PartitionEvidence evidence) {
       return finding;
     }
 
-    List<Reading> readings = new ArrayList<>(finding.readings());
-    if (readings.isEmpty()) {
+    List<Reading> readings = new ArrayList<>(finding.causes());
+    if (finding.readings().isEmpty()) {
       readings.add(new Reading(finding.kind(), List.of(MissedMarkerWords.NOT_LOST_WITHOUT_LEADER)));
     }
     readings.addAll(others);
-    Finding withOthers = finding.with(readings);
+    Finding withOthers = finding.withCauses(readings);
     return mayBeRight
         ? withOthers.withDetail(
             finding.detail().without(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE))

@@ -114,7 +114,7 @@ final class TakenForAbortedFindings {
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(new KeyView(key, context, transactions).effects())
         .exhibits(exhibits.toList())
-        .readings(isReceived ? List.of() : readings(FindingKind.LOST_COMMIT_MARKER, taken))
+        .causes(isReceived ? List.of() : readings(FindingKind.LOST_COMMIT_MARKER, taken))
         .picture(
             new Pictures(context)
                 .range(data, part.holders(), "data of the transaction", false)

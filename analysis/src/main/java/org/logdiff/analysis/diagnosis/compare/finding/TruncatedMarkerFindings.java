@@ -106,7 +106,7 @@ record TruncatedMarkerFindings(
         .assumptions(loss.proof().assumptions())
         .effects(List.of(MarkerEffects.pinned(context, r)))
         .exhibits(exhibits.toList())
-        .readings(Boolean.FALSE.equals(loss.isCommit()) ? List.of() : readings(kind, others))
+        .causes(Boolean.FALSE.equals(loss.isCommit()) ? List.of() : readings(kind, others))
         .detail(
             FindingDetail.NONE.with(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE, loss.isProven()))
         .build();

@@ -131,12 +131,13 @@ final class ValueFindings {
                 explanation.reported().get(place.cause),
                 keys.applyAsInt(explanation)));
       }
-      findings.accept(finding(cases, tombstones));
+      findings.accept(Alternatives.withDoubt(finding(cases, tombstones)));
     }
     for (List<PossibleCauses> dispute : disputes.values()) {
       findings.accept(
-          new DisputedValues(context, transactions)
-              .finding(dispute.get(0), alternatives.ofAll(dispute)));
+          Alternatives.withDoubt(
+              new DisputedValues(context, transactions)
+                  .finding(dispute.get(0), alternatives.ofAll(dispute))));
     }
     return findings.toList();
   }
@@ -170,8 +171,11 @@ final class ValueFindings {
                       .toList(),
                   reported.explanation.inSync());
           findings.accept(
-              maker.finding(
-                  cause.event(), List.of(reported.difference()), alternatives.of(instead, cause)));
+              Alternatives.withDoubt(
+                  maker.finding(
+                      cause.event(),
+                      List.of(reported.difference()),
+                      alternatives.of(instead, cause))));
         }
       }
     }
@@ -215,18 +219,18 @@ final class ValueFindings {
       Tombstone.Exists seen = missed.tombstone();
       return tombstones
           .observed(key, judgement, seen.offset(), seen.replica(), seen.inDeletedSegment())
-          .with(all);
+          .withCauses(all);
     }
     if (event instanceof MissedTombstone.Removed gone) {
-      return tombstones.inferred(key, judgement, gone.tombstone()).with(all);
+      return tombstones.inferred(key, judgement, gone.tombstone()).withCauses(all);
     }
     if (event instanceof MissedAbort.Event missed && !missed.aborts().isEmpty()) {
       return new MisledCleanerFindings(context, transactions)
           .finding(cases, missed.aborts().get(0))
-          .with(all);
+          .withCauses(all);
     }
     if (event instanceof ReplicaEvent.Loss) {
-      return new LostValueFindings(context, transactions).finding(first).with(all);
+      return new LostValueFindings(context, transactions).finding(first).withCauses(all);
     }
     firstOfLostCommits.putIfAbsent(first.cause.replica(), first);
     reportedCommits.add(Map.entry(first.cause.replica(), MissedCommit.abortOffset(event)));

@@ -86,7 +86,7 @@ public final class VanishedFindings {
     List<Long> values = keys.stream().map(Difference::offset).distinct().toList();
     return finding
         .event(LifeEvent.MISLED_CLEANER)
-        .readings(
+        .causes(
             readings.stream()
                 .map(
                     reading ->

@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.check.CheckMapping;
 import org.logdiff.analysis.diagnosis.check.start.StartMapping;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Severity;
 
 /** A slim copy whose JSON lacks a field is refused when it is read, as fuzzing has asked. */
 class SlimJsonTest {
@@ -53,6 +54,14 @@ class SlimJsonTest {
     Finding finding = findingWith("'DATA_CAME_LATE','IS_RUNNING','ABANDONED'");
 
     assertEquals(FindingDetail.of(FindingDetail.Fact.ABANDONED), finding.detail());
+  }
+
+  @Test
+  void theDoubtOfAnEarlierReleaseIsKept() throws IOException {
+    Finding finding = findingWith("'MAY_BE_OF_REPLACED_SEGMENT'");
+
+    assertTrue(finding.mayBeOfIncompleteCopy());
+    assertEquals(Severity.WARNING, finding.severity());
   }
 
   @Test
