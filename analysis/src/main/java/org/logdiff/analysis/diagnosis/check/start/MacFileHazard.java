@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.check.start;
 
+import org.logdiff.format.disk.MacFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,10 +36,11 @@ final class MacFileHazard {
 
   /** Looks only at the partition directories that this run has listed already. */
   static Optional<Hazard> inListedPartitions(LogDirectory logDir) {
+    MacFiles skipped = logDir.view().macFiles();
     List<Path> files =
         logDir.partitions().stream()
             .flatMap(
-                name -> logDir.view().macFiles().in(logDir.path().resolve(name.name())).stream())
+                name -> skipped.in(logDir.path().resolve(name.name())).stream())
             .toList();
     return files.stream().anyMatch(file -> FATAL.matcher(file.getFileName().toString()).matches())
         ? Optional.of(
