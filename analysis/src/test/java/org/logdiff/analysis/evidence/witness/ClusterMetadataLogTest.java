@@ -431,7 +431,7 @@ class ClusterMetadataLogTest {
     ClusterMetadataLog read = read();
     assertTrue(read.isSilent());
     assertEquals(List.of(), read.notes());
-    assertEquals(List.of(), read.partition(FOO).orElseThrow().absences(1));
+    assertTrue(read.partition(FOO).isEmpty());
     assertEquals(List.of(), read.replicas(FOO));
   }
 

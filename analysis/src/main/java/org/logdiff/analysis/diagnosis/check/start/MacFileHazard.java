@@ -1,12 +1,12 @@
 package org.logdiff.analysis.diagnosis.check.start;
 
-import org.logdiff.format.disk.MacFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
+import org.logdiff.format.disk.MacFiles;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -39,8 +39,7 @@ final class MacFileHazard {
     MacFiles skipped = logDir.view().macFiles();
     List<Path> files =
         logDir.partitions().stream()
-            .flatMap(
-                name -> skipped.in(logDir.path().resolve(name.name())).stream())
+            .flatMap(name -> skipped.in(logDir.path().resolve(name.name())).stream())
             .toList();
     return files.stream().anyMatch(file -> FATAL.matcher(file.getFileName().toString()).matches())
         ? Optional.of(
