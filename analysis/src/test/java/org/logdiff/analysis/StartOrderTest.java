@@ -20,6 +20,7 @@ import org.logdiff.analysis.advice.plan.words.SaveWords;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.ReportedSettings;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -214,7 +215,7 @@ class StartOrderTest {
   private static PartitionFacts unclean(PartitionFacts facts) {
     PartitionFacts.OfComparison of = facts.comparison();
     ReplicaEvidence.Setting setting =
-        new ReplicaEvidence.Setting(
+        ReportedSettings.withoutHistory(
             "unclean.leader.election.enable", "true", "set for the topic", true);
     return new PartitionFacts(
         facts.partition(),

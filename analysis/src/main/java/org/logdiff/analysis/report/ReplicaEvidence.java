@@ -1,7 +1,6 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.evidence.config.CompactionPause;
 
 /**
  * What a replica's part in the report rests on.
@@ -35,17 +34,7 @@ public record ReplicaEvidence(
    *     nothing
    */
   public record Setting(
-      String name, String value, String from, boolean isOfTopic, String valueToRestore) {
-    /** One of which no earlier value is known. */
-    public Setting(String name, String value, String from, boolean isOfTopic) {
-      this(
-          name,
-          value,
-          from,
-          isOfTopic,
-          isOfTopic && !CompactionPause.isPause(name, value) ? value : null);
-    }
-  }
+      String name, String value, String from, boolean isOfTopic, String valueToRestore) {}
 
   /** An epoch and the offset from which on it led. */
   public record LeaderEpoch(int epoch, long startOffset) {}

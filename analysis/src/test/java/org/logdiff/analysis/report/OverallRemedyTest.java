@@ -18,6 +18,7 @@ import org.logdiff.analysis.advice.plan.Planner;
 import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.advice.plan.words.ReplicaWords;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.ReportedSettings;
 import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */
@@ -166,9 +167,9 @@ class OverallRemedyTest {
             .endsWith("foo --delete-config min.compaction.lag.ms,max.compaction.lag.ms"));
     List<ReplicaEvidence.Setting> settings =
         List.of(
-            new ReplicaEvidence.Setting("max.compaction.lag.ms", "60000", "", true),
-            new ReplicaEvidence.Setting("min.compaction.lag.ms", "5", "", false),
-            new ReplicaEvidence.Setting("cleanup.policy", "compact", "", true));
+            ReportedSettings.withoutHistory("max.compaction.lag.ms", "60000", "", true),
+            ReportedSettings.withoutHistory("min.compaction.lag.ms", "5", "", false),
+            ReportedSettings.withoutHistory("cleanup.policy", "compact", "", true));
     PartitionReport known =
         partition.with(
             List.of(new ReplicaEvidence("k1", List.of(), settings, List.of(), null)),

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.ReportedSettings;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
@@ -74,7 +75,7 @@ public final class OutagePlanner {
           .forEach(
               (name, value) ->
                   settings.add(
-                      new ReplicaEvidence.Setting(name, value, "set for the topic", true)));
+                      ReportedSettings.withoutHistory(name, value, "set for the topic", true)));
     }
     return Assessment.of(
         new PartitionFacts(

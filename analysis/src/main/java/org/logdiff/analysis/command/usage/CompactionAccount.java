@@ -14,6 +14,7 @@ import org.logdiff.analysis.advice.plan.Relief;
 import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.command.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.command.usage.DirectoryUsage.Records;
+import org.logdiff.analysis.diagnosis.assess.ReportedSettings;
 import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerConfig;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerProfile;
@@ -37,7 +38,6 @@ import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.evidence.words.Figures;
-import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.format.message.InternalTopic;
 
 /** What of a compacted replica is not compacted yet, and why. */
@@ -76,7 +76,7 @@ final class CompactionAccount {
             .map(config::value)
             .map(
                 lag ->
-                    new ReplicaEvidence.Setting(
+                    ReportedSettings.withoutHistory(
                         lag.key().kafkaName(),
                         lag.text(),
                         lag.from(),

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.assess;
 
+import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
@@ -16,5 +17,12 @@ public final class ReportedSettings {
         value.from(),
         value.origin() == ConfigOrigin.TOPIC,
         configuration.valueToRestore(value.key()).orElse(null));
+  }
+
+  /** A setting of which no earlier value is known. A pause is no value to go back to. */
+  public static ReplicaEvidence.Setting withoutHistory(
+      String name, String value, String from, boolean isOfTopic) {
+    String toRestore = isOfTopic && !CompactionPause.isPause(name, value) ? value : null;
+    return new ReplicaEvidence.Setting(name, value, from, isOfTopic, toRestore);
   }
 }

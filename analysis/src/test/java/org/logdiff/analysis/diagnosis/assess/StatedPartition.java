@@ -81,7 +81,7 @@ public final class StatedPartition {
   }
 
   public StatedPartition withSetting(String key, String value) {
-    settings.add(new ReplicaEvidence.Setting(key, value, "", true));
+    settings.add(ReportedSettings.withoutHistory(key, value, "", true));
     return this;
   }
 
