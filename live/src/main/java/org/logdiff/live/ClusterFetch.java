@@ -139,7 +139,7 @@ public final class ClusterFetch implements AutoCloseable {
       throw undescribed(e);
     }
     if (listing.selected().isEmpty()) {
-      throw new IOException(whyNothing());
+      throw new NothingFetchedException(". ", whyNothing());
     }
     listing.selected().forEach(each -> selected.put(each.name(), each));
     return new ScratchPlan(listing, plan.replicas(), schedule.choose(listing), scratch.roomBytes());
@@ -169,8 +169,9 @@ public final class ClusterFetch implements AutoCloseable {
     ScratchPlan all = list(FetchSchedule.ALL);
     FetchEstimate estimate = all.whole();
     if (estimate.scratchBytes() > estimate.roomBytes()) {
-      throw new IOException(
-          "nothing was fetched: the replicas need "
+      throw new NothingFetchedException(
+          ": ",
+          "the replicas need "
               + Figures.bytes(estimate.scratchBytes())
               + estimate
                   .largest()
@@ -535,7 +536,7 @@ public final class ClusterFetch implements AutoCloseable {
    */
   void requireAnyReplica() throws IOException {
     if (asked.values().stream().allMatch(result -> result.read().isEmpty())) {
-      throw new IOException(whyNothing());
+      throw new NothingFetchedException(". ", whyNothing());
     }
   }
 
@@ -570,7 +571,7 @@ public final class ClusterFetch implements AutoCloseable {
                   + asked.values().iterator().next().described().replicas()
                   + ", and none of these was asked for");
     }
-    return "nothing was fetched. " + String.join(". ", reasons);
+    return String.join(". ", reasons);
   }
 
   /**

@@ -233,17 +233,8 @@ public final class StartRenderer {
 
   private static List<PlacedFinding> placed(List<StartReport.ReplicaError> errors) {
     return errors.stream()
-        .map(error -> new PlacedFinding(error.partition(), withoutPartition(error), null))
+        .map(error -> new PlacedFinding(error.partition(), error.withoutPartition(), null))
         .toList();
-  }
-
-  /** The summary begins with the partition for the JSON's sake, and the text names it anyway. */
-  private static Finding withoutPartition(StartReport.ReplicaError error) {
-    String summary = FindingCertainty.summaryOf(error.finding());
-    String prefix = error.partition() + ": ";
-    return error
-        .finding()
-        .withSummary(summary.startsWith(prefix) ? summary.substring(prefix.length()) : summary);
   }
 
   private static String onOtherBrokers(List<PlacedFinding> errors) {

@@ -40,6 +40,7 @@ import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.diagnosis.check.start.ReplacementStart;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.replica.UnreadFiles;
+import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -378,7 +379,7 @@ public final class Salvage {
         Checkup.result(
                 given.replica().view(),
                 CheckRequest.builder().broker(written).config(request.config()).build(),
-                request.brokerNames(),
+                BrokerNames.fixed("the new directory"),
                 progress)
             .report();
     List<String> errors = new ArrayList<>();
@@ -386,21 +387,13 @@ public final class Salvage {
     check.partitions().stream()
         .flatMap(checked -> checked.findings().stream())
         .filter(finding -> finding.kind().severity() == Severity.ERROR)
-        .forEach(
-            finding -> errors.add("check: " + finding.kind().id() + ": " + summaryOf(finding)));
+        .forEach(finding -> errors.add("check: " + finding.kind().id() + ": " + finding.summary()));
     start.hazards().stream()
         .filter(Salvage::isFatal)
         .map(hazard -> "start: " + hazard.path().getFileName() + ": " + hazard.seen())
         .distinct()
         .forEach(errors::add);
     return errors;
-  }
-
-  /** The check names the replica after its temporary folder, which means nothing to the reader. */
-  private static String summaryOf(Finding finding) {
-    return finding.replica() == null
-        ? finding.summary()
-        : finding.summary().replace(finding.replica(), "the new directory");
   }
 
   private static boolean isFatal(Hazard hazard) {

@@ -274,6 +274,7 @@ record ComparedReplicas(
     return new StartReport.ReplicaError(
         partition,
         withName(partition, finding),
+        finding,
         metadata.replicas(name).size() != 1
             && !isOnAllReplicas
             && finding.replica() != null
@@ -298,6 +299,7 @@ record ComparedReplicas(
               new StartReport.ReplicaError(
                   partition.partition(),
                   withName(partition.partition(), finding),
+                  finding,
                   preferred.isPresent()
                       && finding.replica() != null
                       && concerns(partition, finding, preferred)));

@@ -129,8 +129,14 @@ public record StartReport(
     }
   }
 
-  /** An error of the comparison. */
-  public record ReplicaError(String partition, Finding finding, boolean isOfPreferredLeader) {}
+  /**
+   * An error of the comparison.
+   *
+   * @param finding its summary begins with the partition, for the JSON's one list of findings
+   * @param withoutPartition the same finding, for a text that names the partition itself
+   */
+  public record ReplicaError(
+      String partition, Finding finding, Finding withoutPartition, boolean isOfPreferredLeader) {}
 
   /** One of its log dirs. */
   public record StartedLogDir(Path path, boolean wasCleanShutdown, boolean goesOffline) {}

@@ -24,6 +24,12 @@ public final class MissedKinds {
    * The kinds that fit, as in "tombstone or ABORT marker"; empty if only that of the finding does.
    */
   public static Optional<String> choice(Finding finding) {
+    return choiceOf(finding).map(Choice::words);
+  }
+
+  private record Choice(String words, boolean mayBeTombstone) {}
+
+  private static Optional<Choice> choiceOf(Finding finding) {
     Optional<Lack> own = kind(finding.kind());
     if (own.isEmpty() || finding.replica() == null) {
       return Optional.empty();
@@ -39,7 +45,7 @@ public final class MissedKinds {
     }
     if (!mayBeTombstone) {
       return kinds.equals(EnumSet.of(Lack.COMMIT, Lack.ABORT))
-          ? Optional.of("COMMIT or ABORT marker")
+          ? Optional.of(new Choice("COMMIT or ABORT marker", false))
           : Optional.empty();
     }
     // A marker that is missing for certain has tombstones beside it, not in its place.
@@ -47,9 +53,11 @@ public final class MissedKinds {
       return Optional.empty();
     }
     return Optional.of(
-        kinds.size() == 1 && !kinds.contains(Lack.ANY_MARKER)
-            ? "tombstone or " + kinds.iterator().next() + " marker"
-            : TOMBSTONE_OR_ANY);
+        new Choice(
+            kinds.size() == 1 && !kinds.contains(Lack.ANY_MARKER)
+                ? "tombstone or " + kinds.iterator().next() + " marker"
+                : TOMBSTONE_OR_ANY,
+            true));
   }
 
   /**
@@ -59,13 +67,14 @@ public final class MissedKinds {
   public static Function<Finding, Optional<String>> choiceAmong(List<Finding> findings) {
     boolean differ =
         findings.stream()
-                .flatMap(finding -> choice(finding).stream())
-                .filter(MissedKinds::mayBeTombstone)
+                .flatMap(finding -> choiceOf(finding).stream())
+                .filter(Choice::mayBeTombstone)
                 .distinct()
                 .count()
             > 1;
     return finding ->
-        choice(finding).map(own -> differ && mayBeTombstone(own) ? TOMBSTONE_OR_ANY : own);
+        choiceOf(finding)
+            .map(own -> differ && own.mayBeTombstone() ? TOMBSTONE_OR_ANY : own.words());
   }
 
   /** Whether the replica had received the marker, and has opened the transaction again. */
@@ -90,11 +99,7 @@ public final class MissedKinds {
   }
 
   public static boolean mayBeTombstone(Finding finding) {
-    return choice(finding).filter(MissedKinds::mayBeTombstone).isPresent();
-  }
-
-  private static boolean mayBeTombstone(String choice) {
-    return choice.startsWith("tombstone");
+    return choiceOf(finding).filter(Choice::mayBeTombstone).isPresent();
   }
 
   private static Optional<Lack> kind(FindingKind kind) {

@@ -1,6 +1,7 @@
 package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -177,7 +178,7 @@ public final class HtmlReport {
         "p",
         Tallies.of(report.partitions())
             + " Report by logdiff, "
-            + Times.readableIn(run.finishedAt())
+            + Times.readable(Instant.parse(run.finishedAt()).toEpochMilli())
             + ".",
         "class",
         "kind");

@@ -36,7 +36,8 @@ public record SessionJson(
 
     /** Where and when the note was taken, for people. */
     public String origin() {
-      return (place.isEmpty() ? "" : place + ", ") + Times.readableIn(at);
+      return (place.isEmpty() ? "" : place + ", ")
+          + Times.readable(Instant.parse(at).toEpochMilli());
     }
   }
 

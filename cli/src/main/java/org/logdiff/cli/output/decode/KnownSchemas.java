@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.live.NothingFetchedException;
 
 /** Looks schemas up in each source in turn, and reads a source when it is first asked. */
 final class KnownSchemas implements SchemaReferences {
@@ -100,8 +101,10 @@ final class KnownSchemas implements SchemaReferences {
         if (sources.cluster().isPresent()) {
           inCluster = checked(FetchedSchemas.read(view, sources.cluster().get().get(), warnings));
         }
+      } catch (NothingFetchedException e) {
+        fetchFailure = e.why();
       } catch (IOException e) {
-        fetchFailure = OutputFile.reason(e).replaceFirst("^nothing was fetched[.:] ", "");
+        fetchFailure = OutputFile.reason(e);
       }
     }
     return inCluster;

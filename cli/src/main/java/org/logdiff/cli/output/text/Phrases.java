@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
@@ -101,9 +102,14 @@ public final class Phrases {
             .sorted(
                 Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
             .toList();
-    return sorted.size() > 1 && sorted.stream().allMatch(name -> name.matches("broker \\d+"))
-        ? "brokers "
-            + Words.and(sorted.stream().map(name -> name.substring("broker ".length())).toList())
+    List<String> nodeIds = new ArrayList<>();
+    for (String name : sorted) {
+      if (BrokerId.of(name) instanceof BrokerId.Node node && node.isBroker()) {
+        nodeIds.add(Integer.toString(node.nodeId()));
+      }
+    }
+    return nodeIds.size() > 1 && nodeIds.size() == sorted.size()
+        ? "brokers " + Words.and(nodeIds)
         : Words.and(sorted);
   }
 

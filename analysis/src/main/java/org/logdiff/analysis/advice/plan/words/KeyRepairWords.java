@@ -31,10 +31,16 @@ record KeyRepairWords(Subject subject) {
   Advice save() {
     long keys = keys();
     boolean isSlim = isAny(Assessment::isOfSlimCopy);
-    Command saving = savingCommand(isSlim);
+    List<String> commandLine = known().commandLine();
+    boolean isNewCommand =
+        isSlim
+            || commandLine.isEmpty()
+            || commandLine.stream().anyMatch(Set.of("start", "risk")::contains);
+    Command saving = savingCommand(isNewCommand, isSlim);
+    boolean savesDecidedKeys = isNewCommand || commandLine.contains("--also-decided");
     boolean mayReadCopiesBeforePause =
         isAny(each -> !each.isFetched() && !each.isCompactionPaused());
-    String ofBackup = saving.text().contains("--also-decided") ? "." : ", with --also-decided.";
+    String ofBackup = savesDecidedKeys ? "." : ", with --also-decided.";
     // Other partitions may wait for the unseen replica, and the summary counts their keys too.
     boolean mayLeaveSomeOut = subject.targets().size() > 1 && isAny(each -> each.unseen().exist());
     return new AdviceBuilder(
@@ -213,12 +219,10 @@ record KeyRepairWords(Subject subject) {
   }
 
   /** The command of this run where possible. Only a comparison has the options. */
-  private Command savingCommand(boolean isSlim) {
+  private Command savingCommand(boolean isNewCommand, boolean isSlim) {
     Premises.Answer known = known();
     String options = SAVING + (isAny(Assessment::mayBeWritten) ? " --plan-script " + SCRIPT : "");
-    if (isSlim
-        || known.commandLine().isEmpty()
-        || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {
+    if (isNewCommand) {
       return (isSlim ? onWholeCopies() : Command.comparison())
           .and(QUIET, options, "--also-decided")
           .andPartitions(subject.directories());

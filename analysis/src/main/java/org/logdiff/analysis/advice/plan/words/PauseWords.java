@@ -58,6 +58,11 @@ record PauseWords(Subject subject) {
         .risk("The logs grow while compaction is paused.");
   }
 
+  List<String> checksBeforeResume() {
+    return subject.checkSentences(
+        ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED);
+  }
+
   Advice resume() {
     boolean awaitsComparison = subject.action().preconditions().contains(COMPARISON_CLEAN);
     return new AdviceBuilder("Resume compaction")
@@ -65,8 +70,7 @@ record PauseWords(Subject subject) {
             (subject.has(END_EARLIER_PAUSE)
                     ? "The earlier pause may protect any partition of its topic, so compare the whole topic with -t first. After a marker that was written by hand, also wait until the application's team confirms the result. "
                     : "")
-                + subject.checks(
-                    ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN, Precondition.OUTCOME_CONFIRMED)
+                + String.join(" ", checksBeforeResume())
                 + (awaitsComparison && !subject.has(END_EARLIER_PAUSE)
                     ? " That run must cover all partitions of " + subject.topics() + "."
                     : "")

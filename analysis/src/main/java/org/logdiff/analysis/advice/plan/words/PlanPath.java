@@ -1,6 +1,7 @@
 package org.logdiff.analysis.advice.plan.words;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,27 +58,26 @@ public final class PlanPath {
     boolean hasTitles =
         actions.size() > 1
             && !actions.stream().map(Action::type).allMatch(CLEAR_WITHOUT_TITLE::contains);
-    List<Advice.Instruction> said = new ArrayList<>();
+    Set<String> said = new HashSet<>();
     List<Part> parts = new ArrayList<>();
     for (Action action : actions) {
       Advice advice = PlanWords.of(action);
       List<Advice.Instruction> own =
           advice.instructions().stream()
               .filter(each -> !each.isContingency())
-              .filter(each -> hasTitles || !repeats(each, said))
+              .filter(
+                  each -> hasTitles || !each.commands().isEmpty() || !said.contains(each.text()))
               .toList();
-      said.addAll(own);
+      own.forEach(each -> said.add(each.text()));
+      if (action.type() == ClusterAction.RESUME_COMPACTION) {
+        // The preferred leaders are restored in the same step, and need one of these checks too.
+        said.addAll(new PauseWords(new Subject(action)).checksBeforeResume());
+      }
       parts.add(
           new Part(
               action, Optional.of(advice.title()).filter(any -> hasTitles), own, advice.risk()));
     }
     return parts;
-  }
-
-  /** Two actions of a step can need the same check. */
-  private static boolean repeats(Advice.Instruction instruction, List<Advice.Instruction> earlier) {
-    return instruction.commands().isEmpty()
-        && earlier.stream().anyMatch(each -> each.text().contains(instruction.text()));
   }
 
   /** What to do if a check fails, and then the ways back. Each stands once. */

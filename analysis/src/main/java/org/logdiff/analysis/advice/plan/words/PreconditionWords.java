@@ -23,14 +23,19 @@ final class PreconditionWords {
   }
 
   /** Three checks are one sentence, unless a comma or a semicolon would blur their boundaries. */
-  static String of(List<Precondition> preconditions, Subject subject) {
-    List<String> sentences = preconditions.stream().map(each -> of(each, subject)).toList();
-    if (sentences.size() != 3
-        || !sentences.stream().allMatch(each -> each.matches("Check that [^,;]*"))) {
-      return String.join(" ", sentences);
-    }
-    return "Check that %s, %s, and %s."
-        .formatted(preconditions.stream().map(each -> clause(each, subject)).toArray());
+  static List<String> sentences(List<Precondition> preconditions, Subject subject) {
+    List<String> clauses =
+        preconditions.stream()
+            .filter(
+                each ->
+                    subject.targets().stream()
+                        .allMatch(target -> target.preconditions().contains(each)))
+            .map(each -> clause(each, subject))
+            .filter(clause -> !clause.contains(",") && !clause.contains(";"))
+            .toList();
+    return preconditions.size() == 3 && clauses.size() == 3
+        ? List.of("Check that %s, %s, and %s.".formatted(clauses.toArray()))
+        : preconditions.stream().map(each -> of(each, subject)).toList();
   }
 
   static String clause(Precondition precondition, Subject subject) {

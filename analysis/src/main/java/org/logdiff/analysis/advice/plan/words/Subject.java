@@ -243,7 +243,11 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
 
   /** The sentences for those of the preconditions that the action has. */
   String checks(Precondition... preconditions) {
-    return PreconditionWords.of(
+    return String.join(" ", checkSentences(preconditions));
+  }
+
+  List<String> checkSentences(Precondition... preconditions) {
+    return PreconditionWords.sentences(
         Stream.of(preconditions).filter(action.preconditions()::contains).toList(), this);
   }
 

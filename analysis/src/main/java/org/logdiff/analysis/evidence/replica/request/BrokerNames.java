@@ -29,9 +29,13 @@ public final class BrokerNames {
    * Knows no node id, and remembers nothing. It is the default of the library, whose reports were
    * released with stored names.
    */
-  public static final BrokerNames STORED = new BrokerNames(false);
+  public static final BrokerNames STORED = new BrokerNames(false, null);
 
   private final boolean hidesDirectories;
+
+  /** Null unless every broker gets this name. */
+  private final String fixedName;
+
   private final Map<BrokerId, Named> nodes = new ConcurrentHashMap<>();
 
   /** Each finding of the JSON names some twenty brokers. */
@@ -60,8 +64,14 @@ public final class BrokerNames {
     }
   }
 
-  private BrokerNames(boolean hidesDirectories) {
+  private BrokerNames(boolean hidesDirectories, String fixedName) {
     this.hidesDirectories = hidesDirectories;
+    this.fixedName = fixedName;
+  }
+
+  /** For a check of one directory whose own name would mean nothing to the reader. */
+  public static BrokerNames fixed(String name) {
+    return new BrokerNames(false, name);
   }
 
   /**
@@ -70,7 +80,7 @@ public final class BrokerNames {
    * @param hidesDirectories whether a directory's name must not be shown, as it may name a host
    */
   public static BrokerNames byNodeId(boolean hidesDirectories) {
-    return new BrokerNames(hidesDirectories);
+    return new BrokerNames(hidesDirectories, null);
   }
 
   /** The stored name of a broker; any other text is returned as it is. */
@@ -167,6 +177,9 @@ public final class BrokerNames {
    * other directories have the same node id, as a copy or a broker of another cluster has.
    */
   List<String> of(EvidenceView view, List<List<Path>> brokers, List<String> stored) {
+    if (fixedName != null) {
+      return Collections.nCopies(brokers.size(), fixedName);
+    }
     List<String> result = new ArrayList<>(stored);
     result.replaceAll(this::ofDirectory);
     if (this == STORED) {
