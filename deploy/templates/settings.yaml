@@ -7,8 +7,7 @@ metadata:
 data:
   client.properties: |
     # The settings of logdiff's Kafka client.
-    {{- /* An image of logdiff 0.3.0 or earlier knows only the first of these settings. */}}
-    {{- $trust := dict "ssl.truststore.location" "/etc/kafka/ca/ca.crt" "logdiff.truststore.files" "/etc/kafka/ca/ca*.crt" }}
+    {{- $trust := dict "logdiff.truststore.files" "/etc/kafka/ca/ca*.crt" }}
     {{- include "logdiff.clientProperties" (dict "kafka" $kafka "trust" $trust) | indent 4 }}
 {{- end }}
 {{- with .Values.known }}

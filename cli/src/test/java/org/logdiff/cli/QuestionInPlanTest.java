@@ -237,7 +237,6 @@ class QuestionInPlanTest {
                 Map.of(),
                 Map.of(),
                 List.of(refusal),
-                List.of(),
                 null,
                 null,
                 null,

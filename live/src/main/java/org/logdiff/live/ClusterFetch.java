@@ -482,7 +482,6 @@ public final class ClusterFetch implements AutoCloseable {
 
   private void noteGone(String topic, String why) {
     if (goneTopics.putIfAbsent(topic, why) == null) {
-      omissions.mention(List.of(topic));
       omissions.add(MarkedNames.topic(topic), why, false);
     }
   }
@@ -737,24 +736,11 @@ public final class ClusterFetch implements AutoCloseable {
               topics,
               partitions,
               hasMoreParts ? List.of() : omissions.notes(),
-              hasMoreParts ? List.of() : topicsToHide(),
               FetchManifest.operatorOf(listing.addresses().getOrDefault(node, "")),
               hasMoreParts ? List.of() : omissions.markedNotes(),
               brokers.rack(node).orElse(null),
               coordinatorIsrs.all()));
     }
-  }
-
-  /** The topics that a report may name, although the manifests list no partition of them. */
-  private List<String> topicsToHide() {
-    return Stream.concat(
-            omissions.topics().stream(),
-            selected.keySet().stream()
-                .filter(each -> !inWork.contains(each))
-                .map(TopicPartition::topic))
-        .distinct()
-        .sorted()
-        .toList();
   }
 
   OwnerSearch searchFor(Set<Long> producerIds, List<ListedPartition> state) {

@@ -19,7 +19,6 @@ final class Omissions {
   private final SortedSet<String> unreadable = new TreeSet<>();
   private final SortedSet<String> withoutSettings = new TreeSet<>();
   private final SortedSet<String> coordinators = new TreeSet<>();
-  private final SortedSet<String> mentioned = new TreeSet<>();
   private final boolean areTopicsNamed;
 
   Omissions(boolean areTopicsNamed) {
@@ -32,18 +31,6 @@ final class Omissions {
     if (!notes.contains(note)) {
       notes.add(note);
     }
-  }
-
-  /** Tells which topics the text of a note names. */
-  synchronized void mention(Collection<String> topics) {
-    mentioned.addAll(topics);
-  }
-
-  synchronized List<String> topics() {
-    return Stream.of(mentioned, unreadable, withoutSettings)
-        .flatMap(Set::stream)
-        .distinct()
-        .toList();
   }
 
   synchronized void mayNotRead(String topic) {

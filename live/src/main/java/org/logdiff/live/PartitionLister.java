@@ -192,11 +192,6 @@ final class PartitionLister {
       Function<TopicPartition, String> name) {
     if (all.stream().noneMatch(one::takes)) {
       List<String> nearest = NearestNames.to(wanted, all.stream().map(name).distinct().toList());
-      omissions.mention(
-          all.stream()
-              .filter(each -> nearest.contains(name.apply(each)))
-              .map(TopicPartition::topic)
-              .toList());
       omissions.add(
           MarkedNames.topic(wanted),
           "it does not exist, or this client may not describe it (the ACL is: --operation Read --topic NAME)"

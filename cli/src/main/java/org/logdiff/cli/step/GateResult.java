@@ -164,11 +164,7 @@ final class GateResult {
         });
   }
 
-  /**
-   * @param isOldScript a script of release 0.6.0 knows no approval, and stops only for undecided
-   *     keys
-   */
-  void handOn(Path work, String approvedCode, boolean isOldScript) throws IOException {
+  void handOn(Path work, String approvedCode) throws IOException {
     boolean isOpen = gate.isOpenWith(approvedCode);
     Set<String> readers = new TreeSet<>();
     try (Writer rows = Files.newBufferedWriter(work.resolve("decided"))) {
@@ -185,9 +181,6 @@ final class GateResult {
     }
     List<String> routes = new ArrayList<>();
     for (ScopedPartition each : decisions.scope().values()) {
-      if (isOldScript && !isOpen) {
-        undecided.add(ScopeFile.row(each));
-      }
       gate.routes()
           .of(each)
           .filter(route -> isOpen && !writesAll && !route.isBlocked())

@@ -28,8 +28,7 @@ import org.logdiff.format.message.InternalTopic;
 /**
  * Reads what the script says about its partitions. The file {@code scope} has the rows {@code TOPIC
  * PARTITION COMPARED_OFFSET CORRECT LEADER PARTITION_COUNT REPAIR_SCOPE}, and {@code notes} has
- * {@code WORD TOPIC PARTITION ...} for what earlier steps have noted. The scripts of release 0.6.0
- * write only five columns, and no notes.
+ * {@code WORD TOPIC PARTITION ...} for what earlier steps have noted.
  */
 final class ScopeFile {
   private static final String NONE = "-";
@@ -56,8 +55,8 @@ final class ScopeFile {
                 Long.parseLong(row[2]),
                 ids(row[3]),
                 ids(row[4]).stream().findAny().orElse(SavedKey.NONE),
-                row.length > 5 ? Integer.parseInt(row[5]) : 0,
-                row.length > 6 && !row[6].equals(NONE)
+                Integer.parseInt(row[5]),
+                !row[6].equals(NONE)
                     ? Optional.of(RepairScope.parse(row[6]))
                     : Optional.empty(),
                 Optional.ofNullable(notes.get("route " + name))

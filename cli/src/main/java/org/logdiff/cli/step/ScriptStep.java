@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
 @Command(name = "logdiff")
 public final class ScriptStep extends ConsoleCommand {
   public static final String OPTION = "--script-step";
-  private static final String APPROVAL_VARIABLE = "LOGDIFF_APPROVE";
+  private static final String OTHER_RELEASE = "this script was made by another release of logdiff. Compare again to make a new script, and run that with the same STATE_DIR. It takes over the unfinished work";
   private static final int REFUSED = 1;
   private static final int NEEDS_COPIES = 3;
 
@@ -89,7 +89,7 @@ public final class ScriptStep extends ConsoleCommand {
   @Option(
       names = "--writes",
       description =
-          "needed, all, or offered, which only shows all. The scripts of release 0.6.0 leave it out.")
+          "needed, all, or offered, which only shows all.")
   private String writes;
 
   @Option(names = "--approve", description = "The code of the change that a person has approved.")
@@ -154,7 +154,7 @@ public final class ScriptStep extends ConsoleCommand {
         }
         case "tombstones" ->
             new TombstoneStep(work, decidedBy, this::say).run(copies(), copiesPath, hasJournal());
-        default -> throw problem("this script is of another release of logdiff");
+        default -> throw problem(OTHER_RELEASE);
       }
       return 0;
     } catch (FreshCopies.Needed e) {
@@ -251,10 +251,11 @@ public final class ScriptStep extends ConsoleCommand {
 
   /** Nothing is stored before the end, so a refused answer changes nothing. */
   private void decide() throws IOException {
-    boolean isOldScript = writes == null;
+    if (writes == null) {
+      throw problem(OTHER_RELEASE); // the scripts of release 0.6.0 do not pass this option
+    }
     boolean isOffer = "offered".equals(writes);
-    // An old script does not say whether it can fetch, and stops if it cannot.
-    FreshCopies fresh = new FreshCopies(console.view(), copiesPath, !cannotFetch && !isOldScript);
+    FreshCopies fresh = new FreshCopies(console.view(), copiesPath, !cannotFetch);
     if (!answers.isEmpty()
         || isOffer
         || "all".equals(writes)
@@ -274,8 +275,7 @@ public final class ScriptStep extends ConsoleCommand {
     }
     Answers.Read read =
         new Answers(decisions, answers, work)
-            .read(
-                new FreshCopies(console.view(), copiesPath, !cannotFetch),
+            .read(fresh,
                 decoder,
                 key -> logs.isPresent() && logs.get().hasNewerRecord(key));
     Gate.Request request =
@@ -290,12 +290,11 @@ public final class ScriptStep extends ConsoleCommand {
     new AnswerText(this::say).show(read);
     Path shown = work.resolve("shown");
     boolean isRepeated =
-        !isOldScript
-            && answers.isEmpty()
+        answers.isEmpty()
             && Files.exists(shown)
             && Files.readString(shown).equals(gate.code());
     result.show(
-        !isOldScript && putBack == null && !putsBackAll,
+        putBack == null && !putsBackAll,
         !answers.isEmpty(),
         ScopeFile.rebuiltBrokers(work),
         isRepeated ? sentence -> {} : this::say);
@@ -303,13 +302,7 @@ public final class ScriptStep extends ConsoleCommand {
     if (isOffer) {
       return; // a later run would write whatever the gate has released
     }
-    String approved = isOldScript ? console.variable(APPROVAL_VARIABLE) : approvedCode;
-    result.handOn(work, approved, isOldScript);
-    if (isOldScript && !gate.isOpenWith(approved)) {
-      say(
-          "Nothing is rebuilt or written until this change is approved. Review its file, and then run the script again with %s=%s in its environment."
-              .formatted(APPROVAL_VARIABLE, gate.code()));
-    }
+    result.handOn(work, approvedCode);
     save(decisions);
   }
 

@@ -607,10 +607,10 @@ class GateTest {
   @Test
   void aTopicThatHasGrownIsFlaggedOrRefused() throws IOException {
     save();
-    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 50\n");
+    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 50 -\n");
     assertSays(topic.step(0, "decide"), "partitions seem to have been added");
     assertTrue(topic.needsApproval());
-    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 60\n");
+    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 60 -\n");
     assertSays(topic.step(1, "decide"), "has changed from 50 to 60");
   }
 

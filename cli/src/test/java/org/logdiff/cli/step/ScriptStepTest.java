@@ -234,7 +234,7 @@ class ScriptStepTest {
         {"replica":"kafka1","offset":2,"timestampMs":17,"value":{"text":"100"}},\
         {"replica":"kafka2","offset":null,"timestampMs":null,"value":null}]}
         """;
-    Files.writeString(folder.resolve("scope"), "foo 0 9 - 1\n__consumer_offsets 0 9 - 1\n");
+    Files.writeString(folder.resolve("scope"), "foo 0 9 - 1 0 -\n__consumer_offsets 0 9 - 1 0 -\n");
     Files.writeString(topic.saved, old + old.replace("foo", "__consumer_offsets"));
     assertSays(topic.step(0, "decide", "--no-copies", "--put-back=0x00ff"), "has no headers");
     Path rows = folder.resolve("decided");

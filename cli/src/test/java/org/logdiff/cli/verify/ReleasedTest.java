@@ -301,7 +301,7 @@ class ReleasedTest {
             .replace(",,,orders,", ",keep,,orders,");
     assertTrue(filled.contains(",key.order_id,key.day,"), filled);
     Files.copy(table.resolveSibling("saved.jsonl"), work.resolve("saved.jsonl"));
-    Files.writeString(work.resolve("scope"), "orders 0 5 - 1\norders 1 6 - 1\n");
+    Files.writeString(work.resolve("scope"), "orders 0 5 - 1 0 -\norders 1 6 - 1 0 -\n");
     decide(table, work, "--answer=" + Files.writeString(work.resolve("filled.csv"), filled));
     decide(table, work, "--approve=" + Files.readString(work.resolve("unapproved")));
 
@@ -407,7 +407,7 @@ class ReleasedTest {
   @MethodSource("disputedKeys")
   void savedValuesCanBePutBack(Path file, @TempDir Path work) throws IOException {
     Path saved = Files.copy(file, work.resolve("saved.jsonl"));
-    Files.writeString(work.resolve("scope"), "foo 0 1000000 - 1\n");
+    Files.writeString(work.resolve("scope"), "foo 0 1000000 - 1 0 -\n");
     for (JsonNode line : documents(Files.readString(file))) {
       String key = line.at("/key/text").asText();
       String value = line.path("replicas").findValuesAsText("text").get(0);
@@ -417,6 +417,8 @@ class ReleasedTest {
           "--saved=" + saved,
           "--work=" + work,
           "--store=" + work.resolve("store"),
+          "--writes=all",
+          "--no-copies",
           "--put-back=" + key);
       String[] row = Files.readString(work.resolve("decided")).split("\t");
       assertEquals(

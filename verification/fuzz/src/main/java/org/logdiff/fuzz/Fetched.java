@@ -84,7 +84,6 @@ public final class Fetched {
             new FetchManifest.Partition(
                 2, 1, 0, List.of(1, 2, 3), NODES, List.of(), Map.of(3, "is down"))),
         List.of(new FetchManifest.Note("__consumer_offsets", "it may not be read", false)),
-        List.of("foo"),
         null,
         null,
         null,

@@ -26,9 +26,8 @@ import org.logdiff.format.privacy.Shown;
  * @param partitions those that were asked for and have a replica on this broker, or of which no
  *     replica could be read; other directories are internal topics that are there as evidence only
  * @param notes what was refused or left out
- * @param topicsInNotes for the redaction of logdiff 0.3.0 and earlier
  * @param operator {@link #STRIMZI} if the broker's address shows that; else null
- * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of those releases
+ * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of logdiff 0.3.0 and earlier
  * @param rack the broker's rack, or "" if it has none; null if unknown
  * @param stateIsrs of the partitions of {@code __transaction_state} that were offline or
  *     under-replicated
@@ -42,7 +41,6 @@ public record FetchManifest(
     Map<String, Settings> topics,
     Map<String, Partition> partitions,
     List<Note> notes,
-    List<String> topicsInNotes,
     String operator,
     List<Note> markedNotes,
     String rack,
@@ -56,7 +54,6 @@ public record FetchManifest(
     topics = sorted(topics);
     partitions = sorted(partitions);
     notes = List.copyOf(notes);
-    topicsInNotes = List.copyOf(topicsInNotes);
     stateIsrs = stateIsrs == null ? List.of() : List.copyOf(stateIsrs);
   }
 

@@ -166,14 +166,19 @@ class ReleasedRepairTest {
   }
 
   @Test
-  void itsOwnScriptFinishesItWithTodaysProgram() throws Exception {
+  void theScriptOfRelease060IsRefusedAndANewOneFinishes() throws Exception {
     interruptWrite();
-    String said = tools.run("script", "", "--execute", SERVER).ends(1, "LOGDIFF_APPROVE=").said();
-    tools.environment.put(
-        "LOGDIFF_APPROVE", said.replaceFirst("(?s).*LOGDIFF_APPROVE=(\\w+).*", "$1"));
+    long endOffset = incident.log.endOffset();
+    tools.run("script", "", "--execute", SERVER).ends(1, "Compare again to make a new script");
+    // Before it calls logdiff, the script only restores the record that it had overwritten.
+    assertEquals(endOffset + 1, incident.log.endOffset());
+
+    incident.compare();
+    String table = tools.file("table.csv").toString();
+    String saved = tools.file(SAVED).toString();
+    tools.run("script", "approve\n", "--execute", "--write-keys", saved, "--decisions", table, SERVER).ends(0);
     tools.run("script", "", "--execute", SERVER).ends(0, "is carried out");
-    assertTrue(incident.isRight());
-    assertEquals(before, incident.cluster.state());
+    assertRepaired();
   }
 
   @Test

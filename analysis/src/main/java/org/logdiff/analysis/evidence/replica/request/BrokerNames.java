@@ -26,8 +26,8 @@ import org.logdiff.format.privacy.Shown;
  */
 public final class BrokerNames {
   /**
-   * Knows no node id, and remembers nothing. It is the default of the library, whose reports were
-   * released with stored names.
+   * Knows no node id, and remembers nothing. It is the default of the library, whose reports have
+   * the stored names.
    */
   public static final BrokerNames STORED = new BrokerNames(false, null);
 

@@ -364,7 +364,6 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
             Map.of("foo", new FetchManifest.Settings(Map.of(MIN_ISR, "1"), Map.of())),
             partitions,
             List.of(),
-            List.of(),
             null,
             null,
             null,
