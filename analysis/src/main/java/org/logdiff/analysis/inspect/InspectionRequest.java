@@ -31,4 +31,9 @@ public record InspectionRequest(
   public InspectionRequest {
     paths = List.copyOf(paths);
   }
+
+  /** All batches or records of some files, with those of the internal topics decoded. */
+  public static InspectionRequest of(List<String> paths, Detail detail) {
+    return new InspectionRequest(paths, Selection.ALL, detail, Optional.empty(), true, false, false, false, Optional.empty(), false);
+  }
 }
