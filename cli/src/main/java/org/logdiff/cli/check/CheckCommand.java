@@ -1,5 +1,6 @@
 package org.logdiff.cli.check;
 
+import org.logdiff.cli.option.RedactedResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -145,7 +146,7 @@ public final class CheckCommand extends ConsoleCommand {
     KnownInReport inRedacted = new KnownInReport(fingerprints);
     Function<CheckReport, Result<CheckReport>> resultOf =
         each -> Checkup.resultOf(console.view(), each);
-    Result<CheckReport> redacted = redaction.of(unknown, CheckReport.class, resultOf);
+    Result<CheckReport> redacted = RedactedResult.of(redaction, unknown, CheckReport.class, resultOf);
     CheckReport report = inRedacted.without(redacted.report());
     Result<CheckReport> shown =
         Results.revised(redacted, report, inRedacted.without(redacted.ofStarts()), resultOf);

@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare;
 
+import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -142,7 +143,7 @@ public record ReportRecipe(
     }
     Function<ComparisonReport, Result<ComparisonReport>> resultOf =
         report -> Comparison.resultOf(view, report);
-    Result<ComparisonReport> redacted = redaction.of(finished, ComparisonReport.class, resultOf);
+    Result<ComparisonReport> redacted = RedactedResult.of(redaction, finished, ComparisonReport.class, resultOf);
     return Results.revised(
         redacted,
         redacted.report().without(known),

@@ -1,5 +1,6 @@
 package org.logdiff.cli.risk;
 
+import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -330,8 +331,7 @@ public final class RiskCommand extends ConsoleCommand {
     KeyDisclosure keys =
         new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);
     Result<RiskReport> shown =
-        redaction.of(
-            result, RiskReport.class, each -> RiskAssessment.resultOf(console.view(), each));
+        RedactedResult.of(redaction, result, RiskReport.class, each -> RiskAssessment.resultOf(console.view(), each));
     return ExitStatus.of(report).and(write(shown, keys, tool(redaction), detail)).code();
   }
 

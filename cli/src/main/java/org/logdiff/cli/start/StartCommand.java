@@ -1,5 +1,6 @@
 package org.logdiff.cli.start;
 
+import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -257,7 +258,7 @@ public final class StartCommand extends ConsoleCommand {
             given.complete(result, fingerprints, Progress.NONE),
             new KnownInReport(fingerprints).without(found),
             Starts::resultOf);
-    Result<StartReport> redacted = redaction.of(unknown, StartReport.class, Starts::resultOf);
+    Result<StartReport> redacted = RedactedResult.of(redaction, unknown, StartReport.class, Starts::resultOf);
     // A redacted report has fingerprints of its own.
     StartReport report = new KnownInReport(fingerprints).without(redacted.report());
     Result<StartReport> shown = Results.revised(redacted, report, Starts::resultOf);

@@ -1,5 +1,6 @@
 package org.logdiff.cli.txns;
 
+import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -395,7 +396,7 @@ public final class TxnsCommand extends ConsoleCommand {
                 console.brokerNames(),
                 System.currentTimeMillis())
             .complete(planned.apply(found), Set.of(), Progress.NONE);
-    return redaction.of(result, type, planned);
+    return RedactedResult.of(redaction, result, type, planned);
   }
 
   private ExitStatus write(

@@ -60,22 +60,6 @@ public final class Redaction {
     return this;
   }
 
-  /**
-   * The result of the redacted report. Its plan is made again, so that no step has a hidden name.
-   *
-   * @param resultOf the command's way from a report to its result
-   */
-  public <R extends Record> Result<R> of(
-      Result<R> plain, Class<R> type, Function<R, Result<R>> resultOf) {
-    return salt == null
-        ? plain
-        : Results.redacted(
-            plain,
-            of(plain.report(), type),
-            plain.ofStarts().stream().map(facts -> of(facts, PartitionFacts.class)).toList(),
-            resultOf);
-  }
-
   /** A copy of a report without the hidden names. */
   public <R extends Record> R of(R report, Class<R> type) {
     return salt == null ? report : type.cast(new RedactedCopy(salt, names, brokers).of(report));
