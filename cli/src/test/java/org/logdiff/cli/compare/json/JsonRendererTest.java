@@ -114,7 +114,7 @@ class JsonRendererTest {
     assertFields(finding.get("reasoning").get(2), "confidence statement rule");
     assertEquals("derived", finding.get("reasoning").get(2).get("confidence").textValue());
     assertEquals("5.1 d", finding.get("reasoning").get(2).get("rule").textValue());
-    assertEquals(2, finding.get("remedy").size());
+    assertEquals("Pause compaction of foo.", finding.get("remedy").get(1).asText());
     assertEquals(
         "{\"offsets\":[4,34],\"cells\":[\"damaged\",\"different\",\"outside\"],"
             + "\"what\":\"other keys\",\"isSubject\":false}",
@@ -151,7 +151,8 @@ class JsonRendererTest {
         "{\"id\":\"tombstone-at-risk\",\"fingerprint\":\"00ff\",\"severity\":\"warning\","
             + "\"confidence\":\"derived\",\"certainty\":\"proven\",\"replica\":null,\"offset\":null,\"candidateOffsets\":[],"
             + "\"key\":null,\"producerId\":null,\"summary\":\"Something is wrong.\","
-            + "\"reasoning\":[],\"timeline\":[],\"assumptions\":[],\"readings\":[],\"effects\":[],\"remedy\":[],"
+            + "\"reasoning\":[],\"timeline\":[],\"assumptions\":[],\"readings\":[],\"effects\":[],"
+            + "\"remedy\":[\"Back up all replicas of foo-0.\"],"
             + "\"exhibits\":[],\"picture\":null,\"fault\":"
             + AWAY
             + "}",
