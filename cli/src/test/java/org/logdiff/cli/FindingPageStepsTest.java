@@ -47,7 +47,6 @@ import org.logdiff.format.Bytes;
  * "What to do" on the page of a finding is the plan for an example of it. {@code
  * -Dlogdiff.transcripts.update=true} writes these sections.
  */
-@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class FindingPageStepsTest {
   private static final String HEADING = "## What to do\n";
 

@@ -25,7 +25,6 @@ import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.Bytes;
 
 /** Reports made by hand, as the analysis would give them. */
-@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 public final class Reports {
   private Reports() {}
 

@@ -22,7 +22,6 @@ import org.logdiff.analysis.diagnosis.assess.ReportedSettings;
 import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */
-@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class OverallRemedyTest {
   private static final String REPAIR = "move pause save rebuild compare resume restore";
 

@@ -199,7 +199,6 @@ public final class StatedPartition {
             SlimCopies.none()));
   }
 
-  @SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
   private List<ReplicaSummary> replicas() {
     List<ReplicaSummary> replicas = new ArrayList<>();
     for (String range : logs.split(" ")) {

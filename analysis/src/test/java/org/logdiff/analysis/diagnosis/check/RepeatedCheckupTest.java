@@ -26,7 +26,6 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.disk.EvidenceView;
 
 /** What seems wrong only while a broker writes is not told. */
-@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class RepeatedCheckupTest {
   private static final CheckContext CONTEXT =
       new CheckContext("kafka1", Optional.of(1), "foo-0", null, null, Set.of());

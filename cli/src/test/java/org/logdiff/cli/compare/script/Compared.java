@@ -19,7 +19,6 @@ import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 
 /** Comparisons of a {@link ModelCluster}. */
-@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 final class Compared {
   static final ToolJson TOOL = ToolJson.of("1.0", null, List.of());
   static final RunJson RUN = new RunJson("a", "b", "c", null, "17", "Linux");

@@ -42,7 +42,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
 
-@SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
 class TextRendererTest {
   private static final long FAR = 1L << 33;
 
