@@ -117,7 +117,8 @@ public class Calls {
     expect("lost-abort-marker", finding.kind().id());
     expect(Severity.ERROR, finding.severity());
     expect("broker 2", finding.replica());
-    expect(List.of(3L, 4L, 5L), finding.fault().records().stream().map(OffsetRange::first).toList());
+    expect(
+        List.of(3L, 4L, 5L), finding.fault().records().stream().map(OffsetRange::first).toList());
     expect(List.of(), finding.readings());
     try (ReadOnlyFile file = view.open(finding.exhibits().get(0).file())) {
       expect(true, file.sizeBytes() > 0);

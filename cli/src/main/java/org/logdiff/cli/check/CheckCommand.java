@@ -1,6 +1,5 @@
 package org.logdiff.cli.check;
 
-import org.logdiff.cli.option.RedactedResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +31,7 @@ import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.RedactedResult;
 import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.monitoring.RunSummary;
@@ -146,7 +146,8 @@ public final class CheckCommand extends ConsoleCommand {
     KnownInReport inRedacted = new KnownInReport(fingerprints);
     Function<CheckReport, Result<CheckReport>> resultOf =
         each -> Checkup.resultOf(console.view(), each);
-    Result<CheckReport> redacted = RedactedResult.of(redaction, unknown, CheckReport.class, resultOf);
+    Result<CheckReport> redacted =
+        RedactedResult.of(redaction, unknown, CheckReport.class, resultOf);
     CheckReport report = inRedacted.without(redacted.report());
     Result<CheckReport> shown =
         Results.revised(redacted, report, inRedacted.without(redacted.ofStarts()), resultOf);

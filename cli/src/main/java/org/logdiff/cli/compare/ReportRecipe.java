@@ -1,6 +1,5 @@
 package org.logdiff.cli.compare;
 
-import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,6 +22,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.json.RequestJson;
 import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.KnownInReport;
+import org.logdiff.cli.option.RedactedResult;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -143,7 +143,8 @@ public record ReportRecipe(
     }
     Function<ComparisonReport, Result<ComparisonReport>> resultOf =
         report -> Comparison.resultOf(view, report);
-    Result<ComparisonReport> redacted = RedactedResult.of(redaction, finished, ComparisonReport.class, resultOf);
+    Result<ComparisonReport> redacted =
+        RedactedResult.of(redaction, finished, ComparisonReport.class, resultOf);
     return Results.revised(
         redacted,
         redacted.report().without(known),

@@ -20,7 +20,9 @@ public final class RedactedResult {
         : Results.redacted(
             plain,
             redaction.of(plain.report(), type),
-            plain.ofStarts().stream().map(each -> redaction.of(each, PartitionFacts.class)).toList(),
+            plain.ofStarts().stream()
+                .map(each -> redaction.of(each, PartitionFacts.class))
+                .toList(),
             resultOf);
   }
 }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.risk;
 
-import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +39,7 @@ import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.RedactedResult;
 import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
@@ -331,7 +331,11 @@ public final class RiskCommand extends ConsoleCommand {
     KeyDisclosure keys =
         new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);
     Result<RiskReport> shown =
-        RedactedResult.of(redaction, result, RiskReport.class, each -> RiskAssessment.resultOf(console.view(), each));
+        RedactedResult.of(
+            redaction,
+            result,
+            RiskReport.class,
+            each -> RiskAssessment.resultOf(console.view(), each));
     return ExitStatus.of(report).and(write(shown, keys, tool(redaction), detail)).code();
   }
 

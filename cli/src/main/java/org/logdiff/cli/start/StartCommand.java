@@ -1,6 +1,5 @@
 package org.logdiff.cli.start;
 
-import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -44,6 +43,7 @@ import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.RedactedResult;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
@@ -258,7 +258,8 @@ public final class StartCommand extends ConsoleCommand {
             given.complete(result, fingerprints, Progress.NONE),
             new KnownInReport(fingerprints).without(found),
             Starts::resultOf);
-    Result<StartReport> redacted = RedactedResult.of(redaction, unknown, StartReport.class, Starts::resultOf);
+    Result<StartReport> redacted =
+        RedactedResult.of(redaction, unknown, StartReport.class, Starts::resultOf);
     // A redacted report has fingerprints of its own.
     StartReport report = new KnownInReport(fingerprints).without(redacted.report());
     Result<StartReport> shown = Results.revised(redacted, report, Starts::resultOf);

@@ -1,6 +1,5 @@
 package org.logdiff.cli.txns;
 
-import org.logdiff.cli.option.RedactedResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -42,6 +41,7 @@ import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.option.RedactedResult;
 import org.logdiff.cli.option.ThreadsOption;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
