@@ -22,8 +22,8 @@ import org.logdiff.format.snapshot.*;
  * A user's program with a call for each name in library.md. It is a resource, so that renaming a
  * class does not rewrite it. If it no longer compiles, users' programs do not either.
  *
- * <p>Its argument is the sample lost-abort-marker-read-tv2-killed. A producer has aborted
- * offsets 3 to 5 of foo-0 there, and broker 2 lacks the marker.
+ * <p>Its argument is the sample lost-abort-marker-read-tv2-killed. A producer has aborted offsets 3
+ * to 5 of foo-0 there, and broker 2 lacks the marker.
  */
 public class Calls {
   private static final String SEGMENT = "00000000000000000000";
@@ -72,12 +72,17 @@ public class Calls {
     Path partition = logDir.resolve("foo-0");
     expect(true, OffsetIndex.read(segment("__cluster_metadata-0", ".index")).isIntact());
     expect(true, TimeIndex.read(segment("foo-0", ".timeindex")).isIntact());
-    expect(1, TransactionIndex.read(segment("orders-0", ".txnindex")).value().get().entries().size());
-    expect(true, ProducerSnapshot.read(partition.resolve("00000000000000000023.snapshot")).isIntact());
-    expect(true, LeaderEpochCheckpoint.read(partition.resolve("leader-epoch-checkpoint")).isIntact());
+    expect(
+        1, TransactionIndex.read(segment("orders-0", ".txnindex")).value().get().entries().size());
+    expect(
+        true, ProducerSnapshot.read(partition.resolve("00000000000000000023.snapshot")).isIntact());
+    expect(
+        true, LeaderEpochCheckpoint.read(partition.resolve("leader-epoch-checkpoint")).isIntact());
     expect(true, PartitionMetadata.read(partition.resolve("partition.metadata")).isIntact());
     expect(true, OffsetCheckpoint.read(logDir.resolve("cleaner-offset-checkpoint")).isIntact());
-    expect(1, MetaProperties.read(logDir.resolve("meta.properties")).value().get().nodeId().getAsInt());
+    expect(
+        1,
+        MetaProperties.read(logDir.resolve("meta.properties")).value().get().nodeId().getAsInt());
     expect(true, CleanShutdownMarker.read(logDir.resolve(".kafka_cleanshutdown")).isIntact());
   }
 
@@ -95,7 +100,9 @@ public class Calls {
         "__transaction_state-0",
         false,
         records ->
-            TransactionLogRecord.decode(records.key(), records.record().value()).value().isPresent());
+            TransactionLogRecord.decode(records.key(), records.record().value())
+                .value()
+                .isPresent());
     expectRecord(
         "__consumer_offsets-0",
         false,
@@ -126,7 +133,8 @@ public class Calls {
 
     ClusterComparison inSteps = new ClusterComparison(request());
     List<TopicPartition> partitions = inSteps.partitions();
-    ClusterComparison.Outcome first = inSteps.compare(partitions, Progress.NONE).partitions().get(0);
+    ClusterComparison.Outcome first =
+        inSteps.compare(partitions, Progress.NONE).partitions().get(0);
     expect(finding.fingerprint(), first.report().get().findings().get(0).fingerprint());
   }
 
@@ -154,7 +162,8 @@ public class Calls {
     TransactionsRequest request =
         TransactionsRequest.builder().broker(logDir).partition("orders-0").filter(aborted).build();
     expect(1, TransactionListing.run(request, Progress.NONE).transactions().size());
-    TransactionFilter ofProducer = new TransactionFilter(false, false, OptionalLong.of(producerId()));
+    TransactionFilter ofProducer =
+        new TransactionFilter(false, false, OptionalLong.of(producerId()));
     WholeTransactionsReport whole =
         WholeTransactions.run(List.of(List.of(logDir)), Optional.empty(), ofProducer, 10);
     expect(false, whole.transactions().isEmpty());
@@ -216,7 +225,12 @@ public class Calls {
   }
 
   private static long producerId() {
-    return Comparison.run(request(), Progress.NONE).partitions().get(0).findings().get(0).producerId();
+    return Comparison.run(request(), Progress.NONE)
+        .partitions()
+        .get(0)
+        .findings()
+        .get(0)
+        .producerId();
   }
 
   private static Path segment(String partition, String suffix) {

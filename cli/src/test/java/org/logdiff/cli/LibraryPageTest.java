@@ -1,30 +1,30 @@
 package org.logdiff.cli;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeAll;
-import javax.tools.ToolProvider;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.List;
-import java.util.HashSet;
-import java.net.URLClassLoader;
-import java.net.URL;
-import java.lang.reflect.Method;
-import java.io.ByteArrayOutputStream;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,13 +55,23 @@ class LibraryPageTest {
     String classPath = System.getProperty("java.class.path");
     int status =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, errors, errors, "-proc:none", "-cp", classPath, "-d", compiled.toString(), CALLS.toString());
+            .run(
+                null,
+                errors,
+                errors,
+                "-proc:none",
+                "-cp",
+                classPath,
+                "-d",
+                compiled.toString(),
+                CALLS.toString());
     assertEquals(0, status, errors.toString(StandardCharsets.UTF_8));
     accesses =
-        new ClassFileImporter().importPath(compiled).stream()
-            .flatMap(type -> type.getAccessesFromSelf().stream())
-            .filter(access -> isOfLibrary(access.getTargetOwner()))
-            .toList();
+        new ClassFileImporter()
+            .importPath(compiled).stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access -> isOfLibrary(access.getTargetOwner()))
+                .toList();
   }
 
   @Test
@@ -83,7 +93,8 @@ class LibraryPageTest {
   void aNameWithoutACallIsNoticed() {
     assertEquals(
         Set.of("Planner", "Trust.isShakenBy", "remedy"),
-        namesWithoutCall("`Trust.of(partition)`, `Planner`, `Trust.isShakenBy`, `finding.remedy()`"));
+        namesWithoutCall(
+            "`Trust.of(partition)`, `Planner`, `Trust.isShakenBy`, `finding.remedy()`"));
   }
 
   @Test
@@ -104,13 +115,15 @@ class LibraryPageTest {
   }
 
   private static Set<String> namesWithoutCall(String page) {
-    Set<String> called = usedTypes().map(JavaClass::getSimpleName).collect(Collectors.toCollection(HashSet::new));
+    Set<String> called =
+        usedTypes().map(JavaClass::getSimpleName).collect(Collectors.toCollection(HashSet::new));
     for (JavaAccess<?> access : accesses) {
       called.add(access.getName());
       called.add(access.getTargetOwner().getSimpleName() + "." + access.getName());
     }
     // A nested type is written like a member.
-    usedTypes().forEach(type -> called.add(type.getName().replaceFirst(".*\\.", "").replace('$', '.')));
+    usedTypes()
+        .forEach(type -> called.add(type.getName().replaceFirst(".*\\.", "").replace('$', '.')));
     return Pattern.compile("`([^`]+)`")
         .matcher(page.replaceAll("(?s)```.*?```", ""))
         .results()

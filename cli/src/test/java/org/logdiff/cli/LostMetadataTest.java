@@ -99,8 +99,7 @@ class LostMetadataTest {
 
     FetchManifest fetched =
         new FetchManifest(
-            1, "id", 100, 0, Map.of(), Map.of(), Map.of(), List.of(), null, null, null,
-            List.of());
+            1, "id", 100, 0, Map.of(), Map.of(), Map.of(), List.of(), null, null, null, List.of());
     Files.write(voter.resolve(FetchManifest.FILE_NAME), fetched.toJson());
     JsonNode started = start(state, "kafka1");
     assertEquals("safe", started.path("answer").asText());

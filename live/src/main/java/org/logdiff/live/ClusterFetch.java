@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.evidence.config.DescribedPartition;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.fetched.FetchManifest.Note;
 import org.logdiff.format.privacy.MarkedNames;
 

@@ -34,6 +34,16 @@ public record InspectionRequest(
 
   /** All batches or records of some files, with those of the internal topics decoded. */
   public static InspectionRequest of(List<String> paths, Detail detail) {
-    return new InspectionRequest(paths, Selection.ALL, detail, Optional.empty(), true, false, false, false, Optional.empty(), false);
+    return new InspectionRequest(
+        paths,
+        Selection.ALL,
+        detail,
+        Optional.empty(),
+        true,
+        false,
+        false,
+        false,
+        Optional.empty(),
+        false);
   }
 }

@@ -56,9 +56,7 @@ final class ScopeFile {
                 ids(row[3]),
                 ids(row[4]).stream().findAny().orElse(SavedKey.NONE),
                 Integer.parseInt(row[5]),
-                !row[6].equals(NONE)
-                    ? Optional.of(RepairScope.parse(row[6]))
-                    : Optional.empty(),
+                !row[6].equals(NONE) ? Optional.of(RepairScope.parse(row[6])) : Optional.empty(),
                 Optional.ofNullable(notes.get("route " + name))
                     .map(note -> new Route(ids(note[3]), ids(note[4]), false, false)),
                 notes.containsKey("sampled " + name)

@@ -50,7 +50,8 @@ import picocli.CommandLine.Option;
 @Command(name = "logdiff")
 public final class ScriptStep extends ConsoleCommand {
   public static final String OPTION = "--script-step";
-  private static final String OTHER_RELEASE = "this script was made by another release of logdiff. Compare again to make a new script, and run that with the same STATE_DIR. It takes over the unfinished work";
+  private static final String OTHER_RELEASE =
+      "this script was made by another release of logdiff. Compare again to make a new script, and run that with the same STATE_DIR. It takes over the unfinished work";
   private static final int REFUSED = 1;
   private static final int NEEDS_COPIES = 3;
 
@@ -86,10 +87,7 @@ public final class ScriptStep extends ConsoleCommand {
   @Option(names = "--undo", description = "First decides to put back all that a repair changed.")
   private boolean undoes;
 
-  @Option(
-      names = "--writes",
-      description =
-          "needed, all, or offered, which only shows all.")
+  @Option(names = "--writes", description = "needed, all, or offered, which only shows all.")
   private String writes;
 
   @Option(names = "--approve", description = "The code of the change that a person has approved.")
@@ -275,9 +273,7 @@ public final class ScriptStep extends ConsoleCommand {
     }
     Answers.Read read =
         new Answers(decisions, answers, work)
-            .read(fresh,
-                decoder,
-                key -> logs.isPresent() && logs.get().hasNewerRecord(key));
+            .read(fresh, decoder, key -> logs.isPresent() && logs.get().hasNewerRecord(key));
     Gate.Request request =
         new Gate.Request(!"needed".equals(writes), hasJournal(), isAttended, wanted(decisions));
     Gate gate = new Gate(decisions, logs, request);
@@ -290,9 +286,7 @@ public final class ScriptStep extends ConsoleCommand {
     new AnswerText(this::say).show(read);
     Path shown = work.resolve("shown");
     boolean isRepeated =
-        answers.isEmpty()
-            && Files.exists(shown)
-            && Files.readString(shown).equals(gate.code());
+        answers.isEmpty() && Files.exists(shown) && Files.readString(shown).equals(gate.code());
     result.show(
         putBack == null && !putsBackAll,
         !answers.isEmpty(),

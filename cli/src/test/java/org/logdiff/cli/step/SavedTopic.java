@@ -43,7 +43,8 @@ final class SavedTopic implements AutoCloseable {
     disputed.forEach(key -> log.append(key, "=1+1;=2", 2));
     disputed.forEach(key -> log.skipOffset());
     undisputed.forEach(key -> log.append(key, "kept"));
-    Files.writeString(folder.resolve("scope"), "foo 0 " + log.endOffset() + " - 1 0 -\nbar 0 0 - 1 0 -\n");
+    Files.writeString(
+        folder.resolve("scope"), "foo 0 " + log.endOffset() + " - 1 0 -\nbar 0 0 - 1 0 -\n");
     fetch();
     run(
         1,

@@ -27,7 +27,8 @@ import org.logdiff.format.privacy.Shown;
  *     replica could be read; other directories are internal topics that are there as evidence only
  * @param notes what was refused or left out
  * @param operator {@link #STRIMZI} if the broker's address shows that; else null
- * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of logdiff 0.3.0 and earlier
+ * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of logdiff 0.3.0 and
+ *     earlier
  * @param rack the broker's rack, or "" if it has none; null if unknown
  * @param stateIsrs of the partitions of {@code __transaction_state} that were offline or
  *     under-replicated

@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies a broker in a report. The fields and sentences of a report are strings, so
- * they hold an id as its {@link #text}. Different ids have different texts, and {@link #of} gives
- * the id back. See decision 80.
+ * Identifies a broker in a report. The fields and sentences of a report are strings, so they hold
+ * an id as its {@link #text}. Different ids have different texts, and {@link #of} gives the id
+ * back. See decision 80.
  */
 public sealed interface BrokerId {
   /** The id as a report holds it. */

@@ -176,7 +176,10 @@ class ReleasedRepairTest {
     incident.compare();
     String table = tools.file("table.csv").toString();
     String saved = tools.file(SAVED).toString();
-    tools.run("script", "approve\n", "--execute", "--write-keys", saved, "--decisions", table, SERVER).ends(0);
+    tools
+        .run(
+            "script", "approve\n", "--execute", "--write-keys", saved, "--decisions", table, SERVER)
+        .ends(0);
     tools.run("script", "", "--execute", SERVER).ends(0, "is carried out");
     assertRepaired();
   }

@@ -62,8 +62,7 @@ class NamesInSentencesTest {
           "aliases",
           "sha256",
           "clusterId",
-          "logFolders",
-          "remedy");
+          "logFolders");
 
   /** The sentences of {@code key} and of a fetch, and the messages that {@code Shown} trusts. */
   private static final Pattern OTHER_SENTENCES =
@@ -76,7 +75,7 @@ class NamesInSentencesTest {
    */
   private static final Pattern NOT_READ =
       Pattern.compile(
-          ".*(-info.java|/(Words|OutageForecast).java|/analysis/(plan|usage|rescue|collect)/.*|/logdiff/cli/(?!key/|output/text/OutcomeWords|txns/(TransactionFetch|LostMarkers)|input/).*)");
+          ".*(-info.java|/(Words|OutageForecast).java|/analysis/(advice/plan|command/(usage|export|salvage|collect))/.*|/logdiff/cli/(?!key/|output/text/OutcomeWords|txns/(TransactionFetch|LostMarkers)|input/).*)");
 
   /** These hide a name, or hold none although they are made from private text. */
   private static final Pattern HARMLESS =
