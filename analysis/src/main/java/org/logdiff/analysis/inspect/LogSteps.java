@@ -26,12 +26,15 @@ public final class LogSteps {
   private final List<String> failures = new ArrayList<>();
   private final Set<Item> damageMet = new LinkedHashSet<>();
 
-  /** As {@link #LogSteps(Path, BooleanSupplier)}, in the view of a run. */
+  /**
+   * @param place a partition directory, or one {@code .log} file
+   * @param wantsMore whether to go on reading
+   */
   public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore) {
     this(view, place, wantsMore, (offset, bytes) -> {});
   }
 
-  /** As {@link #LogSteps(Path, BooleanSupplier, Reading)}, in the view of a run. */
+  /** For a caller that shows the progress of a long search. */
   public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore, Reading reading) {
     this.view = view;
     this.place = place;
@@ -115,26 +118,9 @@ public final class LogSteps {
             most);
   }
 
-  /** The same from an offset on. */
+  /** The first entry from an offset on that is as late as a time. */
   public Optional<LogEntry> fromTime(long ms, long offset) {
-    Selection all = wanted(offset, Long.MAX_VALUE, false, Set.of(), Optional.empty());
-    Selection late =
-        new Selection(
-            all.firstOffset(),
-            all.lastOffset(),
-            ms,
-            all.toMs(),
-            all.key(),
-            all.producerId(),
-            all.producerEpoch(),
-            all.leaderEpoch(),
-            all.kinds(),
-            all.grep(),
-            all.limit(),
-            all.fromEnd(),
-            all.isDescending(),
-            all.isExhaustive(),
-            List.of());
+    Selection late = Selection.ALL.between(offset, Long.MAX_VALUE).since(ms);
     return first(late, LogEntry::isRecord);
   }
 
@@ -179,24 +165,7 @@ public final class LogSteps {
    */
   public void batchesOf(
       long producerId, long first, long last, boolean isBackward, Predicate<Item.Batch> visitor) {
-    Selection all = wanted(first, last, isBackward, Set.of(), Optional.empty());
-    Selection own =
-        new Selection(
-            first,
-            last,
-            all.fromMs(),
-            all.toMs(),
-            all.key(),
-            OptionalLong.of(producerId),
-            all.producerEpoch(),
-            all.leaderEpoch(),
-            all.kinds(),
-            all.grep(),
-            all.limit(),
-            all.fromEnd(),
-            isBackward,
-            all.isExhaustive(),
-            List.of());
+    Selection own = Selection.ALL.between(first, last).descending(isBackward).ofProducer(OptionalLong.of(producerId));
     run(own, Detail.BATCHES, Optional.empty(), new BatchVisit(visitor));
   }
 
@@ -234,22 +203,7 @@ public final class LogSteps {
 
   private static Selection wanted(
       long first, long last, boolean isDescending, Set<RecordKind> kinds, Optional<KeyFilter> key) {
-    return new Selection(
-        first,
-        last,
-        Long.MIN_VALUE,
-        Long.MAX_VALUE,
-        key,
-        OptionalLong.empty(),
-        OptionalInt.empty(),
-        OptionalInt.empty(),
-        kinds,
-        Optional.empty(),
-        Long.MAX_VALUE,
-        false,
-        isDescending,
-        false,
-        List.of());
+    return Selection.ALL.between(first, last).descending(isDescending).ofKinds(kinds).ofKey(key);
   }
 
   private Optional<LogEntry> first(Selection selection, Predicate<LogEntry> isMeant) {

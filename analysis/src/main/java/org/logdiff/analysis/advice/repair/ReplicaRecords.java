@@ -71,23 +71,7 @@ public final class ReplicaRecords implements InspectionListener {
 
   public static Selection of(
       long firstOffset, long lastOffset, Optional<KeyFilter> key, OptionalLong producerId) {
-    Selection all = Selection.ALL;
-    return new Selection(
-        firstOffset,
-        lastOffset,
-        all.fromMs(),
-        all.toMs(),
-        key,
-        producerId,
-        all.producerEpoch(),
-        all.leaderEpoch(),
-        all.kinds(),
-        all.grep(),
-        all.limit(),
-        false,
-        false,
-        false,
-        List.of());
+    return Selection.ALL.between(firstOffset, lastOffset).ofKey(key).ofProducer(producerId);
   }
 
   @Override
