@@ -367,10 +367,6 @@ public final class Assessment {
     return replicas(state).stream().map(AssessedReplica::name).sorted().toList();
   }
 
-  /** Whether replicas lack something by the most likely cause, but none by every possible cause. */
-  public boolean isOnlyProbable() {
-    return replicas(ReplicaState.WRONG).isEmpty() && !lacking().isEmpty();
-  }
 
   /** Those that lack something, at least by the most likely cause. */
   public List<AssessedReplica> lacking() {

@@ -45,11 +45,11 @@ class AssessmentTest {
 
   @Test
   void aLossIsOnlyProbableIfACauseBlamesAnother() {
-    assertTrue(
-        new StatedPartition(orBlaming("k1", finding(LOST_TOMBSTONE, "k2")))
-            .assess()
-            .isOnlyProbable());
-    assertFalse(new StatedPartition(finding(LOST_TOMBSTONE, "k2")).assess().isOnlyProbable());
+    Assessment probable = new StatedPartition(orBlaming("k1", finding(LOST_TOMBSTONE, "k2"))).assess();
+    assertTrue(probable.replicas(ReplicaState.WRONG).isEmpty());
+    assertFalse(probable.lacking().isEmpty());
+    Assessment certain = new StatedPartition(finding(LOST_TOMBSTONE, "k2")).assess();
+    assertFalse(certain.replicas(ReplicaState.WRONG).isEmpty());
   }
 
   @Test
