@@ -112,7 +112,7 @@ public final class CleaningReplay {
     return run(view, request, outputs, BrokerNames.STORED, progress);
   }
 
-  /** As {@link #run(CleaningRequest, Outputs, BrokerNames, Progress)}, in the view of a run. */
+  /** The same, with brokers named as the command line names them. */
   @SuppressWarnings("exports")
   public static CleaningReport run(
       EvidenceView view,

@@ -48,7 +48,10 @@ public final class Comparison {
     return run(view, request, progress, ParallelWalk.CHUNK_BYTES);
   }
 
-  /** As {@link #result(ComparisonRequest, Progress)}, in the view of a run. */
+  /**
+   * The report of {@link #run}, with only the examples of each loss, and with the assessments and
+   * the plan.
+   */
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(
       EvidenceView view, ComparisonRequest request, Progress progress) {
@@ -73,14 +76,14 @@ public final class Comparison {
         .assessments();
   }
 
-  /** As {@link #inParts(ComparisonRequest, Progress)}, in the view of a run. */
+  /** The same for replicas that are never all on the disk at once. */
   @SuppressWarnings("exports")
   public static ComparisonInParts<ComparisonReport> inParts(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return new PartwiseComparison<>(view, request, progress, Sequel.NONE, result -> result);
   }
 
-  /** As {@link #resultOf(ComparisonReport)}, in the view of a run. */
+  /** The result of a report that was changed, for example by redaction. */
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> resultOf(EvidenceView view, ComparisonReport report) {
     return resultOf(

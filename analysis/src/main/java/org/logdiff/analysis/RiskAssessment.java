@@ -63,7 +63,7 @@ public final class RiskAssessment {
     }
   }
 
-  /** As {@link #result(RiskRequest, Progress)}, in the view of a run. */
+  /** The report of {@link #run}, with the assessments and the plan. */
   @SuppressWarnings("exports")
   public static Result<RiskReport> result(
       EvidenceView view, RiskRequest request, Progress progress) {
@@ -75,7 +75,7 @@ public final class RiskAssessment {
     return new RiskAssessment(view, request, request::atMs, progress).run(chunkBytes);
   }
 
-  /** As {@link #resultOf(RiskReport)}, in the view of a run. */
+  /** The result of a report that was changed, for example by redaction. */
   @SuppressWarnings("exports")
   public static Result<RiskReport> resultOf(EvidenceView view, RiskReport report) {
     return Results.of(
@@ -106,7 +106,12 @@ public final class RiskAssessment {
         List.of());
   }
 
-  /** As {@link #inParts(RiskRequest, LongSupplier, Progress)}, in the view of a run. */
+  /**
+   * Assesses replicas that are never all on the disk at once.
+   *
+   * @param clock gives the time to speak about, in place of the request's: for each partition, and
+   *     at last for the report
+   */
   @SuppressWarnings("exports")
   public static ComparisonInParts<RiskReport> inParts(
       EvidenceView view, RiskRequest request, LongSupplier clock, Progress progress) {

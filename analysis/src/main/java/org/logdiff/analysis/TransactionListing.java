@@ -109,10 +109,7 @@ public final class TransactionListing {
     }
   }
 
-  /**
-   * As {@link #run(TransactionsRequest, OtherBrokers, BrokerNames, Progress)}, in the view of a
-   * run.
-   */
+  /** The same in the view of a run, and with brokers named as the command line names them. */
   @SuppressWarnings("exports")
   public static TransactionsReport run(
       EvidenceView view,

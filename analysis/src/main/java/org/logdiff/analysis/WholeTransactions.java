@@ -56,7 +56,7 @@ public final class WholeTransactions {
     }
   }
 
-  /** As {@link #run(List, Optional, TransactionFilter, int, BrokerNames)}, in the view of a run. */
+  /** The same in the view of a run, and with brokers named as the command line names them. */
   @SuppressWarnings("exports")
   public static WholeTransactionsReport run(
       EvidenceView view,

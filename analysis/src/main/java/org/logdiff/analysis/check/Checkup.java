@@ -92,17 +92,14 @@ public final class Checkup {
     }
   }
 
-  /** As {@link #result(CheckRequest, BrokerNames, Progress)}, in the view of a run. */
+  /** The report of {@link #run}, with the assessments and the plan. */
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(
       EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
     return new Checkup(view, request, names, progress).run();
   }
 
-  /**
-   * As {@link #ofLogsToServe(List, List, ClusterMetadataLog, GivenConfig, BrokerNames, Progress)},
-   * in the view of a run.
-   */
+  /** Checks the logs that a broker will serve, and returns the results by partition directory. */
   @SuppressWarnings("exports")
   public static Map<Path, CheckedLog> ofLogsToServe(
       EvidenceView view,
@@ -115,7 +112,7 @@ public final class Checkup {
     return RecordsToServe.check(view, logDirs, logs, metadata, config, names, progress);
   }
 
-  /** As {@link #resultOf(CheckReport)}, in the view of a run. */
+  /** The result of a report that was changed, for example by redaction. */
   @SuppressWarnings("exports")
   public static Result<CheckReport> resultOf(EvidenceView view, CheckReport report) {
     return Results.of(

@@ -49,7 +49,11 @@ public final class Inspection {
     }
   }
 
-  /** As {@link #expand(String)}, in the view of a run. */
+  /**
+   * The paths that one of a request's paths stands for.
+   *
+   * @throws IOException if a directory on the way cannot be listed
+   */
   public static List<Path> expand(EvidenceView view, String given) throws IOException {
     return PathPattern.expand(view, given);
   }

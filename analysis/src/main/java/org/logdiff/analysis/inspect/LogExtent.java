@@ -20,7 +20,14 @@ import org.logdiff.format.layout.SegmentFiles;
  */
 public record LogExtent(long startOffset, long endOffset) {
 
-  /** As {@link #of(Path, OptionalLong)}, in the view of a run. */
+  /**
+   * Looks at the names of segments and, led by the index, at the end of the last one.
+   *
+   * @param directory of the partition
+   * @param storedLogStart of the checkpoint, if there is an entry
+   * @return empty if there is no segment
+   * @throws IOException if the directory or the last segment cannot be read
+   */
   public static Optional<LogExtent> of(
       EvidenceView view, Path directory, OptionalLong storedLogStart) throws IOException {
     List<SegmentFiles> segments =

@@ -77,7 +77,13 @@ public record Neighbourhood(
     }
   }
 
-  /** As {@link #of(long, List, int, int, BooleanSupplier)}, in the view of a run. */
+  /**
+   * Looks around an offset.
+   *
+   * @param before rows of offsets below it at which any replica has something
+   * @param after rows above it
+   * @param wantsMore whether to go on reading
+   */
   public static Neighbourhood of(
       EvidenceView view,
       long offset,

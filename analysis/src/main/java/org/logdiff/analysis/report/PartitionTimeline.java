@@ -30,7 +30,7 @@ public record PartitionTimeline(List<Moment> moments) {
     }
   }
 
-  /** Like {@link #of(PartitionReport)}, for some of the partition's findings. */
+  /** Of some of a partition's findings; empty if none of them tells a time. */
   public static PartitionTimeline of(PartitionReport partition, List<Finding> shown) {
     Map<TimelineEntry, List<Integer>> findings = new LinkedHashMap<>();
     for (int i = 0; i < shown.size(); i++) {

@@ -13,7 +13,13 @@ import org.logdiff.format.Decoded;
 public final class WholeFile {
   private WholeFile() {}
 
-  /** As {@link #decode(Path, int, Function)}, in the view of a run. */
+  /**
+   * Reads a file and decodes it. A file above the limit is not read: that is damage of kind LENGTH.
+   * If a broker shortens the file meanwhile, what is left of it is decoded.
+   *
+   * @throws java.nio.file.NoSuchFileException if it is not there (any more)
+   * @throws IOException if it cannot be read
+   */
   public static <T> Decoded<T> decode(
       EvidenceView view, Path path, int limitBytes, Function<byte[], Decoded<T>> decoder)
       throws IOException {

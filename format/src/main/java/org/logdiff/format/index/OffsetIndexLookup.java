@@ -30,7 +30,11 @@ public final class OffsetIndexLookup implements Closeable {
     search = new IndexSearch<>(view, path, EntryFormat.OFFSET);
   }
 
-  /** As {@link #open(Path)}, in the view of a run. */
+  /**
+   * Opens an index.
+   *
+   * @throws IOException if it does not exist or cannot be read
+   */
   public static OffsetIndexLookup open(EvidenceView view, Path path) throws IOException {
     return new OffsetIndexLookup(view, path);
   }

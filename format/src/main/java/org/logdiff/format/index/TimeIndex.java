@@ -69,7 +69,12 @@ public final class TimeIndex {
     return WholeFile.decode(view, path, LIMIT_BYTES, TimeIndex::of);
   }
 
-  /** As {@link #lastEntry(Path)}, in the view of a run. */
+  /**
+   * The last entry of a closed segment's file, which is not preallocated any more, without reading
+   * the others; empty if there is none.
+   *
+   * @throws IOException if it cannot be read
+   */
   public static Optional<TimeIndexEntry> lastEntry(EvidenceView view, Path path)
       throws IOException {
     try (ReadOnlyFile file = view.open(path)) {

@@ -19,7 +19,11 @@ public final class TimeIndexLookup implements Closeable {
     search = new IndexSearch<>(view, path, EntryFormat.TIME);
   }
 
-  /** As {@link #open(Path)}, in the view of a run. */
+  /**
+   * Opens an index.
+   *
+   * @throws IOException if it does not exist or cannot be read
+   */
   public static TimeIndexLookup open(EvidenceView view, Path path) throws IOException {
     return new TimeIndexLookup(view, path);
   }

@@ -22,7 +22,7 @@ public sealed interface MetadataBody {
    * A partition as a whole: at its creation, or in a snapshot.
    *
    * @param replicas node ids, the preferred leader first
-   * @param leader {@link #NO_LEADER} for none
+   * @param leader -1 for none
    * @param leaderRecoveryState 1 after an unclean election until the leader has recovered, else 0
    * @param directories of each replica; empty before version 1
    * @param eligibleLeaderReplicas empty for null too

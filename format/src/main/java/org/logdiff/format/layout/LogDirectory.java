@@ -103,7 +103,11 @@ public final class LogDirectory {
     return view.listings() == null ? view.keeping(new KeptListings()) : view;
   }
 
-  /** As {@link #nodeIdOf(Path)}, in the view of a run. */
+  /**
+   * The node that a log dir, or a partition directory in one, is of; empty if that is unknown.
+   *
+   * @throws IOException if it cannot be read
+   */
   public static OptionalInt nodeIdOf(EvidenceView view, Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().normalize().getParent();
     for (Path each : parent == null ? List.of(directory) : List.of(directory, parent)) {
@@ -115,7 +119,7 @@ public final class LogDirectory {
     return OptionalInt.empty();
   }
 
-  /** As {@link #nodeIdOf(Path)}, without listing a log dir again. */
+  /** As {@link #nodeIdOf(EvidenceView, Path)}, without listing a log dir again. */
   public OptionalInt nodeId() throws IOException {
     return hasMetaProperties()
         ? metaProperties().value().map(MetaProperties::nodeId).orElse(OptionalInt.empty())

@@ -24,7 +24,11 @@ public record LogFile(LogFileName name, DirectoryEntry entry) {
     return entry.sizeBytes();
   }
 
-  /** As {@link #open()}, in the view of a run. */
+  /**
+   * Opens the file; empty if it has vanished since it was listed.
+   *
+   * @throws IOException if it cannot be read
+   */
   public Optional<ReadOnlyFile> open(EvidenceView view) throws IOException {
     try {
       return Optional.of(view.open(path()));

@@ -27,7 +27,7 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * #leftoverSegments()}, {@link #producerSnapshots()}, {@link #kraftSnapshots()}, {@link
  * #stateFiles()}, {@link #orphanIndexes()}, {@link #leftoverFiles()} and {@link #unrecognised()}.
  *
- * <p>A broker at work may remove a file between the listing and its opening; {@link LogFile#open()}
+ * <p>A broker at work may remove a file between the listing and its opening; {@link LogFile#open}
  * and {@link SmallFile} say so as a value. {@link #list} again and {@link #isSameListing} tell
  * whether the set changed.
  */
@@ -210,13 +210,21 @@ public final class PartitionDirectory {
     return leaderEpochs;
   }
 
-  /** As {@link #readProducerSnapshot(LogFile)}, in the view of a run. */
+  /**
+   * Reads one of {@link #producerSnapshots()}.
+   *
+   * @throws IOException if it cannot be read
+   */
   public static SmallFile<ProducerSnapshot> readProducerSnapshot(EvidenceView view, LogFile file)
       throws IOException {
     return SmallFile.read(view, file.path(), ProducerSnapshot::read);
   }
 
-  /** As {@link #readTransactionIndex(LogFile)}, in the view of a run. */
+  /**
+   * Reads the {@code .txnindex} of a segment.
+   *
+   * @throws IOException if it cannot be read
+   */
   public static SmallFile<TransactionIndex> readTransactionIndex(EvidenceView view, LogFile file)
       throws IOException {
     return SmallFile.read(view, file.path(), TransactionIndex::read);

@@ -41,12 +41,16 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
       Path logDir,
       OptionalLong storedLogStart) {}
 
-  /** As {@link #of(List)}, in the view of a run. */
+  /**
+   * Looks at directories.
+   *
+   * @param directories as of a {@link ComparisonRequest}; one is enough
+   */
   public static HeldReplicas of(EvidenceView view, List<List<Path>> directories) {
     return of(view, directories, BrokerNames.STORED);
   }
 
-  /** As {@link #of(List, BrokerNames)}, in the view of a run. */
+  /** The same, with brokers named as the command line names them. */
   @SuppressWarnings("exports")
   public static HeldReplicas of(
       EvidenceView view, List<List<Path>> directories, BrokerNames names) {

@@ -146,7 +146,13 @@ public final class LogStateReader {
         aborted);
   }
 
-  /** As {@link #after(LogState, PassResult, Path, List)}, in the view of a run. */
+  /**
+   * The state after a pass.
+   *
+   * @param directory holds the segments that the pass has written, and nothing else
+   * @param reopened takes what was opened, to be closed when the state is of no more use
+   * @throws IOException if the medium fails
+   */
   public static LogState after(
       EvidenceView view, LogState before, PassResult pass, Path directory, List<Closeable> reopened)
       throws IOException {

@@ -93,18 +93,26 @@ public final class ClusterMetadataLog {
             .orElse(topic -> false);
   }
 
-  /** As {@link #read(List, Set)}, in the view of a run. */
+  /**
+   * Reads what log dirs say of some topics, by name; streams through one copy of the log. The copy
+   * of a broker on ZooKeeper is not read.
+   */
   public static ClusterMetadataLog read(EvidenceView view, List<Path> logDirs, Set<String> topics) {
     return read(view, logDirs, topics, false);
   }
 
-  /** As {@link #read(List, Set, boolean)}, in the view of a run. */
+  /**
+   * As above.
+   *
+   * @param isMigrating whether to read the copies of brokers on ZooKeeper too. A migration that was
+   *     rolled back leaves them stale (KAFKA-16463).
+   */
   public static ClusterMetadataLog read(
       EvidenceView view, List<Path> logDirs, Set<String> topics, boolean isMigrating) {
     return readMatching(view, logDirs, topics::contains, isMigrating);
   }
 
-  /** As {@link #readMatching(List, Predicate, boolean)}, in the view of a run. */
+  /** As above, for the topics whose names pass a test. */
   public static ClusterMetadataLog readMatching(
       EvidenceView view, List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
     return readMatching(view, logDirs, topics, isMigrating, MetadataState.CHANGE_LIMIT);

@@ -52,7 +52,12 @@ public final class GroupLogs {
     }
   }
 
-  /** As {@link #GroupLogs(Map, List)}, in the view of a run. */
+  /**
+   * Lists them.
+   *
+   * @param logDirs the brokers' names by log dir
+   * @param notes takes what cannot be read
+   */
   public GroupLogs(EvidenceView view, Map<Path, String> logDirs, List<NotExamined> notes) {
     this.view = view;
     this.notes = notes;
@@ -88,7 +93,8 @@ public final class GroupLogs {
     return copies.values().stream().flatMap(List::stream).mapToLong(Copy::sizeBytes).sum();
   }
 
-  /** The same with a function, which returns null for a partition that is not wanted. */
+  /** Streams through one copy of each; a group's positions come in their order.
+ * @param sinks by partition, as in {@code foo-0}, and for share groups as in {@code TOPIC_ID:0}. It returns null for a partition that is not wanted */
   public void readInto(Function<String, Consumer<GroupPosition>> sinks) {
     readByGroup(log -> (group, partition) -> sinks.apply(partition));
   }

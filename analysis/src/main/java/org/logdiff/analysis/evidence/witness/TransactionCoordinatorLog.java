@@ -40,13 +40,20 @@ public final class TransactionCoordinatorLog {
     this.histories = histories;
   }
 
-  /** As {@link #read(List, LongPredicate)}, in the view of a run. */
+  /**
+   * Reads what log dirs say of some producer ids. The entries of a long log are read at the first
+   * question about their producer, so the files must stay until then.
+   */
   public static TransactionCoordinatorLog read(
       EvidenceView view, List<Path> logDirs, LongPredicate isAskedFor) {
     return read(view, logDirs, isAskedFor, state -> {});
   }
 
-  /** As {@link #read(List, LongPredicate, Consumer)}, in the view of a run. */
+  /**
+   * The same, for a caller that wants a summary of all other producers from the same pass.
+   *
+   * @param observer gets every state at least once, one segment after the other
+   */
   public static TransactionCoordinatorLog read(
       EvidenceView view,
       List<Path> logDirs,
@@ -70,7 +77,7 @@ public final class TransactionCoordinatorLog {
     return new TransactionCoordinatorLog(topic, new KeptHistories(topic::historyOf));
   }
 
-  /** As {@link #readAll(List, int)}, in the view of a run. */
+  /** Reads what log dirs say of all producer ids, several partitions of the topic at once. */
   public static TransactionCoordinatorLog readAll(
       EvidenceView view, List<Path> logDirs, int threads) {
     return read(view, logDirs, producerId -> true, partition -> state -> {}, threads);

@@ -54,12 +54,12 @@ public final class KeyUpdates {
     return Math.max(1, bufferBytes / (count.length * words * Long.BYTES));
   }
 
-  /** See {@link KeyTable#add}. */
+  /** Adds a key if it belongs to the range that is being worked on. */
   public void add(KeyHash hash) {
     change(hash, KeyUpdate.ADDED, KeyState.NONE);
   }
 
-  /** See {@link KeyTable#raise}. */
+  /** Raises states of a key to at least a value, if the table has the key. */
   public void raise(KeyHash hash, long mask, long toState) {
     change(hash, mask, toState);
   }

@@ -21,7 +21,7 @@ public final class TouchedKeys {
     this.filter = filter;
   }
 
-  /** See {@link KeyTable#raise}. */
+  /** Raises states of a key to at least a value, if the table has the key. */
   public void raise(KeyHash hash, long mask, long toState) {
     highs[count] = hash.high();
     lows[count] = hash.low();
