@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -165,7 +164,11 @@ public final class LogSteps {
    */
   public void batchesOf(
       long producerId, long first, long last, boolean isBackward, Predicate<Item.Batch> visitor) {
-    Selection own = Selection.ALL.between(first, last).descending(isBackward).ofProducer(OptionalLong.of(producerId));
+    Selection own =
+        Selection.ALL
+            .between(first, last)
+            .descending(isBackward)
+            .ofProducer(OptionalLong.of(producerId));
     run(own, Detail.BATCHES, Optional.empty(), new BatchVisit(visitor));
   }
 

@@ -1,11 +1,11 @@
 package org.logdiff.analysis.inspect;
 
-import java.util.function.Consumer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.logdiff.format.batch.RecordBatchHeader;
 
@@ -68,27 +68,52 @@ public record Selection(
 
   /** The same with another pattern for values, and other further conditions. */
   Selection searching(Optional<Pattern> pattern, List<RecordFilter> conditions) {
-    return changed(copy -> { copy.grep = pattern; copy.filters = conditions; });
+    return changed(
+        copy -> {
+          copy.grep = pattern;
+          copy.filters = conditions;
+        });
   }
 
   /** The same from one offset to another, both inclusive. */
   public Selection between(long first, long last) {
-    return changed(copy -> { copy.firstOffset = first; copy.lastOffset = last; });
+    return changed(
+        copy -> {
+          copy.firstOffset = first;
+          copy.lastOffset = last;
+        });
   }
 
-  public Selection ofKey(Optional<KeyFilter> wanted) { return changed(copy -> copy.key = wanted); }
+  public Selection ofKey(Optional<KeyFilter> wanted) {
+    return changed(copy -> copy.key = wanted);
+  }
 
-  public Selection ofProducer(OptionalLong id) { return changed(copy -> copy.producerId = id); }
+  public Selection ofProducer(OptionalLong id) {
+    return changed(copy -> copy.producerId = id);
+  }
 
-  Selection ofKinds(Set<RecordKind> wanted) { return changed(copy -> copy.kinds = wanted); }
+  Selection ofKinds(Set<RecordKind> wanted) {
+    return changed(copy -> copy.kinds = wanted);
+  }
 
-  Selection since(long ms) { return changed(copy -> copy.fromMs = ms); }
+  Selection since(long ms) {
+    return changed(copy -> copy.fromMs = ms);
+  }
 
-  Selection descending(boolean value) { return changed(copy -> copy.isDescending = value); }
+  Selection descending(boolean value) {
+    return changed(copy -> copy.isDescending = value);
+  }
 
   /** The same without a limit or further conditions, in ascending order and from every batch. */
   public Selection exhaustive() {
-    return changed(copy -> { copy.limit = Long.MAX_VALUE; copy.fromEnd = false; copy.isDescending = false; copy.isExhaustive = true; copy.filters = List.of(); });
+    return changed(
+        copy -> {
+          copy.limit = Long.MAX_VALUE;
+          copy.fromEnd = false;
+          copy.isDescending = false;
+          copy.isExhaustive = true;
+          copy.filters = List.of();
+        });
   }
 
   boolean hasTimes() {
@@ -132,23 +157,44 @@ public record Selection(
     return fromMs <= timestamp && timestamp <= toMs;
   }
 
-private Selection changed(Consumer<Copy> change) { Copy copy = new Copy(); change.accept(copy); return copy.build(); }
+  private Selection changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.build();
+  }
 
-/** The components that a copy can replace. It takes the others from this record. */
-private final class Copy {
-long firstOffset = Selection.this.firstOffset;
-long lastOffset = Selection.this.lastOffset;
-long fromMs = Selection.this.fromMs;
-Optional<KeyFilter> key = Selection.this.key;
-OptionalLong producerId = Selection.this.producerId;
-Set<RecordKind> kinds = Selection.this.kinds;
-Optional<Pattern> grep = Selection.this.grep;
-long limit = Selection.this.limit;
-boolean fromEnd = Selection.this.fromEnd;
-boolean isDescending = Selection.this.isDescending;
-boolean isExhaustive = Selection.this.isExhaustive;
-List<RecordFilter> filters = Selection.this.filters;
+  /** The components that a copy can replace. It takes the others from this record. */
+  private final class Copy {
+    long firstOffset = Selection.this.firstOffset;
+    long lastOffset = Selection.this.lastOffset;
+    long fromMs = Selection.this.fromMs;
+    Optional<KeyFilter> key = Selection.this.key;
+    OptionalLong producerId = Selection.this.producerId;
+    Set<RecordKind> kinds = Selection.this.kinds;
+    Optional<Pattern> grep = Selection.this.grep;
+    long limit = Selection.this.limit;
+    boolean fromEnd = Selection.this.fromEnd;
+    boolean isDescending = Selection.this.isDescending;
+    boolean isExhaustive = Selection.this.isExhaustive;
+    List<RecordFilter> filters = Selection.this.filters;
 
-Selection build() { return new Selection(firstOffset, lastOffset, fromMs, toMs, key, producerId, producerEpoch, leaderEpoch, kinds, grep, limit, fromEnd, isDescending, isExhaustive, filters); }
-}
+    Selection build() {
+      return new Selection(
+          firstOffset,
+          lastOffset,
+          fromMs,
+          toMs,
+          key,
+          producerId,
+          producerEpoch,
+          leaderEpoch,
+          kinds,
+          grep,
+          limit,
+          fromEnd,
+          isDescending,
+          isExhaustive,
+          filters);
+    }
+  }
 }

@@ -22,7 +22,7 @@ import org.logdiff.analysis.advice.plan.words.KafkaTools;
  * holds a value, its tombstone and more, and passes are due.
  */
 class StoppedClockOracleTest {
-  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final long DAY_MS = 86_400_000;
   private static final long LATER_MS = Cluster.START_MS + 1000 * DAY_MS;
   private static final TopicConfig FAST = TopicConfig.standard();

@@ -35,7 +35,7 @@ import org.logdiff.samples.Samples;
 
 /** What is at risk on captured replicas, right after they were captured. */
 class RiskTruthTest {
-  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   @TempDir Path temporary;
 
   private static PartitionRisk assess(String name, int... brokers) throws IOException {

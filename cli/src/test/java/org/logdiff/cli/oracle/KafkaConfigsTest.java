@@ -13,7 +13,7 @@ import org.logdiff.analysis.advice.plan.words.KafkaTools;
 
 /** The commands that stop and start the clock, as {@code kafka-configs.sh} itself reads them. */
 class KafkaConfigsTest {
-  private static final KafkaTools TOOLS = KafkaTools.WITH_PLACEHOLDER;
+  private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String LAG_MS = "99999999999999";
 
   /** What the tool would add and delete. It has no public way to ask. */

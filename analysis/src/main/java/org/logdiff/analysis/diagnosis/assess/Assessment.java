@@ -367,7 +367,6 @@ public final class Assessment {
     return replicas(state).stream().map(AssessedReplica::name).sorted().toList();
   }
 
-
   /** Those that lack something, at least by the most likely cause. */
   public List<AssessedReplica> lacking() {
     return replicas.stream().filter(AssessedReplica::lacksSomething).toList();

@@ -93,8 +93,12 @@ public final class GroupLogs {
     return copies.values().stream().flatMap(List::stream).mapToLong(Copy::sizeBytes).sum();
   }
 
-  /** Streams through one copy of each; a group's positions come in their order.
- * @param sinks by partition, as in {@code foo-0}, and for share groups as in {@code TOPIC_ID:0}. It returns null for a partition that is not wanted */
+  /**
+   * Streams through one copy of each; a group's positions come in their order.
+   *
+   * @param sinks by partition, as in {@code foo-0}, and for share groups as in {@code TOPIC_ID:0}.
+   *     It returns null for a partition that is not wanted
+   */
   public void readInto(Function<String, Consumer<GroupPosition>> sinks) {
     readByGroup(log -> (group, partition) -> sinks.apply(partition));
   }

@@ -27,12 +27,15 @@ public record ReplicaTransactions(
     transactions = List.copyOf(transactions);
   }
 
-  /** Reads the log twice: for what is open at its end, and for what consumers see up to there.
- * @param listed how many ended transactions are kept
- * @param bytesRead told of bytes that were read, twice the log in all
- * @param pass is given every batch
- * @param notes takes what was not decoded
- * @throws IOException if the medium fails */
+  /**
+   * Reads the log twice: for what is open at its end, and for what consumers see up to there.
+   *
+   * @param listed how many ended transactions are kept
+   * @param bytesRead told of bytes that were read, twice the log in all
+   * @param pass is given every batch
+   * @param notes takes what was not decoded
+   * @throws IOException if the medium fails
+   */
   @SuppressWarnings("exports")
   public static ReplicaTransactions of(
       Replica replica,

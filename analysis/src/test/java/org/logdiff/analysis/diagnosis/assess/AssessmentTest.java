@@ -45,7 +45,8 @@ class AssessmentTest {
 
   @Test
   void aLossIsOnlyProbableIfACauseBlamesAnother() {
-    Assessment probable = new StatedPartition(orBlaming("k1", finding(LOST_TOMBSTONE, "k2"))).assess();
+    Assessment probable =
+        new StatedPartition(orBlaming("k1", finding(LOST_TOMBSTONE, "k2"))).assess();
     assertTrue(probable.replicas(ReplicaState.WRONG).isEmpty());
     assertFalse(probable.lacking().isEmpty());
     Assessment certain = new StatedPartition(finding(LOST_TOMBSTONE, "k2")).assess();

@@ -17,9 +17,6 @@ public final class KafkaTools {
   public static final KafkaTools WITH_VARIABLES =
       new KafkaTools("\"$BOOTSTRAP_SERVER\"", "\"${COMMAND_CONFIG:-/dev/null}\"");
 
-  /** For the commands that the library hands out. */
-  public static final KafkaTools WITH_PLACEHOLDER = new KafkaTools("HOST:PORT", null);
-
   private static final List<String> LAGS =
       List.of(CompactionPause.MIN_LAG, CompactionPause.MAX_LAG);
 
@@ -35,8 +32,8 @@ public final class KafkaTools {
   }
 
   private Command tool(String name, String propertiesOption) {
-    Command command = Command.of(name + ".sh", "--bootstrap-server " + server);
-    return properties == null ? command : command.and(propertiesOption + " " + properties);
+    return Command.of(name + ".sh", "--bootstrap-server " + server)
+        .and(propertiesOption + " " + properties);
   }
 
   private Command tool(String name) {

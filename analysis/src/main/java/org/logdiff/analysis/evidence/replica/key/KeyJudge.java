@@ -42,8 +42,12 @@ public final class KeyJudge {
     return true;
   }
 
-  /** What the states say, at most one judgement per replica; empty for a healthy key. What is excused is no fault.
- * @param states one per replica, see {@link KeyState} */
+  /**
+   * What the states say, at most one judgement per replica; empty for a healthy key. What is
+   * excused is no fault.
+   *
+   * @param states one per replica, see {@link KeyState}
+   */
   public List<KeyJudgement> judge(long[] states, Excuse excuse) {
     List<KeyJudgement> judgements = new ArrayList<>();
     if (areEqual(states, 0, ranges.length)) {
