@@ -15,7 +15,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -112,7 +111,7 @@ class CauseExamplesTest {
     return "finding: "
         + finding.kind().id()
         + on(finding.replica())
-        + (finding.detail().has(FindingDetail.Fact.TOO_FEW_OFFSETS) ? ", with too few gaps" : "")
+        + (finding.detail().key().hasTooFewOffsets() ? ", with too few gaps" : "")
         + finding.readings().stream()
             .map(cause -> "\n  cause: " + cause.kind().id() + on(cause.replica()) + event(cause))
             .distinct()

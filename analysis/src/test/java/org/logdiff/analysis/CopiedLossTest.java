@@ -7,7 +7,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 
@@ -27,7 +26,7 @@ class CopiedLossTest {
     Finding finding = life.compare(Knowledge.METADATA).partitions().get(0).findings().get(0);
 
     assertEquals("kafka1", finding.replica());
-    assertTrue(finding.detail().has(FindingDetail.Fact.MAY_BE_COPIED));
+    assertTrue(finding.detail().outage().mayBeCopied());
     assertTrue(finding.timeline().get(0).statement().contains("may have copied the loss"));
   }
 
@@ -43,9 +42,7 @@ class CopiedLossTest {
     assertTrue(
         life.compare(Knowledge.METADATA).partitions().get(0).findings().stream()
             .anyMatch(
-                each ->
-                    "kafka1".equals(each.replica())
-                        && each.detail().has(FindingDetail.Fact.MAY_BE_COPIED)));
+                each -> "kafka1".equals(each.replica()) && each.detail().outage().mayBeCopied()));
   }
 
   @ParameterizedTest

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -63,9 +62,6 @@ class LossFactsLawTest {
             .findFirst()
             .orElseThrow(() -> new AssertionError(history + ComparedHistory.findings(report)));
 
-    assertEquals(
-        isWrittenAgain,
-        finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS),
-        history);
+    assertEquals(isWrittenAgain, finding.detail().marker().hidesOnlyObsoleteRecords(), history);
   }
 }

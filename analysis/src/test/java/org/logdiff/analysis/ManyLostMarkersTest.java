@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.MarkerKeyCount;
 import org.logdiff.analysis.model.History;
@@ -74,9 +73,7 @@ class ManyLostMarkersTest {
             .findings();
     assertEquals(
         List.of(true),
-        findings.stream()
-            .map(each -> each.detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS))
-            .toList());
+        findings.stream().map(each -> each.detail().marker().doKeysFitOthers()).toList());
   }
 
   /** Broker 2 takes each transaction for aborted, and its cleaner removes the tombstone in it. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.fetched.ObservedHistory;
 import org.logdiff.analysis.evidence.fetched.ObservedPeriod;
@@ -69,8 +69,7 @@ class ObservedLivesTest {
       for (ComparisonReport report : List.of(often, seldom)) {
         Set<String> added = new TreeSet<>(truth.kindsOfProblems(report));
         added.removeAll(truth.kindsOfProblems(without));
-        if (findings(report)
-            .anyMatch(each -> each.detail().has(FindingDetail.Fact.NO_CAUSE_FITS))) {
+        if (findings(report).anyMatch(each -> each.detail().blame() == Blame.NO_CAUSE_FITS)) {
           added.add("true observations are said to leave no cause");
         }
         if (!added.isEmpty()) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.History;
@@ -88,6 +88,6 @@ class OneStandardTest {
 
   private static boolean assumesNoOutage(ComparisonReport report) {
     return report.partitions().get(0).findings().stream()
-        .anyMatch(finding -> finding.detail().has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS));
+        .anyMatch(finding -> finding.detail().assumes(Assumption.NO_OUTAGE_OF_OTHERS));
   }
 }

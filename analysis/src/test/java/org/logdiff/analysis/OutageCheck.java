@@ -3,7 +3,6 @@ package org.logdiff.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -67,7 +66,7 @@ final class OutageCheck {
     missed.removeIf(offset -> !ClaimCheck.isPossible(offset, finding));
 
     return missed.isEmpty()
-        || finding.detail().has(Fact.MAY_BE_OTHER_OUTAGE)
+        || finding.detail().outage().mayBeOther()
         || outages(finding).stream()
             .flatMap(named -> real(finding, named).stream())
             .anyMatch(away -> missed.stream().anyMatch(offset -> life.hadToFetch(away, offset)));

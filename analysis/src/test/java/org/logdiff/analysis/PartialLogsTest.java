@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ModelRecord;
@@ -105,7 +104,7 @@ class PartialLogsTest {
     Finding finding = compare(life, sinceAbsence(life, 1)).findings().get(0);
 
     assertTrue(finding.candidateOffsets().stream().anyMatch(range -> range.contains(2)));
-    assertTrue(finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE));
+    assertTrue(finding.detail().outage().mayBeOther());
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.PartitionReport;
@@ -34,7 +34,7 @@ class PartitionDirectoriesTest {
 
     assertEquals(List.of("kafka2"), Trust.of(bare).right());
     assertNamed("kafka2 had no outage", bare);
-    assertFalse(has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, compare(life, "kafka[12]/.*")));
+    assertFalse(has(Assumption.NO_OUTAGE_OF_OTHERS, compare(life, "kafka[12]/.*")));
   }
 
   /** After a COMMIT, broker 1 can have lost k by missing a later ABORT. */
@@ -48,7 +48,7 @@ class PartitionDirectoriesTest {
 
     assertEquals(List.of("kafka1"), Trust.of(bare).right());
     assertNamed("kafka1 had no outage", bare);
-    assertFalse(has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, compare(life, ".*")));
+    assertFalse(has(Assumption.NO_OUTAGE_OF_OTHERS, compare(life, ".*")));
   }
 
   /** In these histories, only Kafka's own topics show that all replicas lack a marker, or may. */
@@ -73,7 +73,7 @@ class PartitionDirectoriesTest {
 
     assertNamed("no change of leader has cost all replicas a marker", bare);
     assertEquals(List.of(), Trust.of(whole).right());
-    assertFalse(has(Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, whole));
+    assertFalse(has(Assumption.NO_MARKER_LOST_ON_ALL, whole));
   }
 
   @Test
@@ -85,8 +85,8 @@ class PartitionDirectoriesTest {
       if (bare.verdict() == Verdict.INCONSISTENT && !Trust.of(bare).right().isEmpty()) {
         judged++;
         assertTrue(
-            has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, bare)
-                || has(Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, bare)
+            has(Assumption.NO_OUTAGE_OF_OTHERS, bare)
+                || has(Assumption.NO_MARKER_LOST_ON_ALL, bare)
                 || !Trust.of(compare(life, ".*")).right().isEmpty(),
             "seed " + seed);
       }
@@ -110,8 +110,8 @@ class PartitionDirectoriesTest {
     return life.compareOnly(path -> path.matches(paths), GivenConfig.NONE).partitions().get(0);
   }
 
-  private static boolean has(Fact fact, PartitionReport report) {
-    return report.findings().stream().anyMatch(finding -> finding.detail().has(fact));
+  private static boolean has(Assumption assumption, PartitionReport report) {
+    return report.findings().stream().anyMatch(finding -> finding.detail().assumes(assumption));
   }
 
   private static void assertNamed(String assumption, PartitionReport report) {

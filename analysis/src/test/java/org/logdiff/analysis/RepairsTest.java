@@ -184,7 +184,10 @@ class RepairsTest {
             .at(0)
             .detail(
                 FindingDetail.of(
-                    FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED))
+                    it -> {
+                      it.open.wasOutcomeSought = true;
+                      it.open.isAbandoned = true;
+                    }))
             .build();
     RepairCheck check =
         new RepairCheck(

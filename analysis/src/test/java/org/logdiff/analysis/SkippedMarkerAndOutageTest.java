@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.model.History;
@@ -89,7 +88,7 @@ class SkippedMarkerAndOutageTest {
    */
   private static boolean areAllSaidToLackMarker(PartitionReport report) {
     return report.findings().stream()
-            .filter(each -> each.detail().has(FindingDetail.Fact.MAY_BE_LOST_WITHOUT_LEADER))
+            .filter(each -> each.detail().marker().mayBeLostWithoutLeader())
             .map(Finding::replica)
             .distinct()
             .count()

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.KeyFact;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
@@ -56,7 +56,7 @@ class TombstoneCountTest {
           proof(report));
       assertEquals(
           keys > 2 * offsets,
-          partition.findings().get(0).detail().has(FindingDetail.Fact.PROBABLY_NOT_DELETED));
+          partition.findings().get(0).detail().key() == KeyFact.PROBABLY_NOT_DELETED);
       assertEquals(
           statement.isEmpty()
               ? List.of()

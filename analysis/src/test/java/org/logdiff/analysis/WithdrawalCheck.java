@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.ReplicaWriter;
@@ -87,7 +87,7 @@ final class WithdrawalCheck {
   /** The stated retention and the operator's statements are true here, so nothing refutes them. */
   private boolean namesFalseAssumption(Finding finding) {
     long sinceMs = electedBeforeMs(lowestOffset(finding));
-    return finding.detail().has(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS)
+    return finding.detail().assumes(Assumption.NO_OUTAGE_OF_OTHERS)
         && finding.assumptions().stream()
             .filter(assumption -> assumption.contains(NO_OUTAGE))
             .map(assumption -> assumption.substring(0, assumption.indexOf(NO_OUTAGE)))

@@ -206,13 +206,15 @@ class FindingPageStepsTest {
                     .toList())
             .detail(
                 FindingDetail.of(
-                        FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.ABANDONED)
-                    .with(FindingDetail.Fact.MARKER_WAS_WRITTEN, isHanging)
-                    .with(FindingDetail.Fact.COMMITTED, isHanging)
-                    .with(
-                        FindingDetail.Fact.LOST_IN_LEADER_CHANGE,
-                        kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-                    .with(FindingDetail.Fact.FIRST_WAS_USED_LAST, true))
+                    it -> {
+                      it.open.wasOutcomeSought = true;
+                      it.open.isAbandoned = true;
+                      it.open.wasMarkerWritten = isHanging;
+                      it.open.isCommitted = isHanging;
+                      it.open.isLostInLeaderChange =
+                          kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
+                      it.files.wasFirstUsedLast = true;
+                    }))
             .doubtedIf(kind == FindingKind.MISSING_SEGMENT, CopyDoubt.Reason.FILE_LEFT_OUT);
     List<Finding> findings = List.of(finding.build());
     boolean isAway =

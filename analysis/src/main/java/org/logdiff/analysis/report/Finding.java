@@ -2,6 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
@@ -111,6 +112,11 @@ public record Finding(
   /** The same finding with another detail. */
   public Finding withDetail(FindingDetail other) {
     return toBuilder().detail(other).build();
+  }
+
+  /** The same finding with a changed detail. */
+  public Finding withDetail(Consumer<FindingDetail.Draft> change) {
+    return withDetail(detail.with(change));
   }
 
   /** The same finding with another form of its key. */

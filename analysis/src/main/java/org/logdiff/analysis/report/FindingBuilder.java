@@ -199,6 +199,6 @@ public final class FindingBuilder {
         event == null
             ? null
             : new Fault(event, producerId, candidateOffsets, isPlaceAssumed, records),
-        aliases.isEmpty() ? detail : detail.withAliases(aliases));
+        aliases.isEmpty() ? detail : detail.with(it -> it.aliases = List.copyOf(aliases)));
   }
 }

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 
 /** What findings and gaps in the examination make of a partition. */
@@ -28,6 +27,6 @@ public final class VerdictRule {
   /** Replicas that have all lost one marker agree with each other, but none of them is correct. */
   private static boolean leavesOpen(Finding finding) {
     return KindTable.of(finding).verdict() == Verdict.UNDETERMINED
-        || finding.detail().has(FindingDetail.Fact.PASSED_BY_CLEANER);
+        || finding.detail().open().isPassedByCleaner();
   }
 }

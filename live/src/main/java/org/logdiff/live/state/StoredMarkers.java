@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -150,14 +149,14 @@ record StoredMarkers(List<StoredFindings> stored) {
                             "the last stable offset is stuck at " + offset,
                             null))
                 .toList())
-        .detail(FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT))
+        .detail(FindingDetail.of(it -> it.open.wasOutcomeSought = true))
         .build();
   }
 
   /** A marker that is written by hand ends all open data of its producer, from an offset on. */
   private FindingDetail withOutcome(Finding finding) {
     FindingDetail detail = finding.detail();
-    if (!detail.has(Fact.OUTCOME_WAS_SOUGHT) || finding.producerId() == null) {
+    if (!detail.open().wasOutcomeSought() || finding.producerId() == null) {
       return detail;
     }
     long producerId = finding.producerId();
@@ -170,14 +169,18 @@ record StoredMarkers(List<StoredFindings> stored) {
                 .noneMatch(each -> isEndedWith(each, producerId, offset));
     // The coordinator has written its marker once, and does not write it again.
     return isCommitted
-        ? detail
-            .without(Fact.MAY_BE_COMMITTED)
-            .with(Fact.COMMITTED, true)
-            .with(Fact.ABANDONED, true)
+        ? detail.with(
+            it -> {
+              it.open.mayBeCommitted = false;
+              it.open.isCommitted = true;
+              it.open.isAbandoned = true;
+            })
         : detail.with(
-            Fact.MAY_BE_COMMITTED,
-            !detail.has(Fact.COMMITTED)
-                && perhapsCommitted().anyMatch(each -> isEndedWith(each, producerId, offset)));
+            it ->
+                it.open.mayBeCommitted |=
+                    !detail.open().isCommitted()
+                        && perhapsCommitted()
+                            .anyMatch(each -> isEndedWith(each, producerId, offset)));
   }
 
   private static boolean isEndedWith(Transaction transaction, long producerId, long offset) {

@@ -14,7 +14,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.diagnosis.assess.Divergence;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -134,9 +133,7 @@ public record StoredVerdict(
               FindingCertainty.of(group.findings()) == FindingCertainty.PROBABLE
                   || (!symptoms.stuck().isEmpty()
                       && group.findings().stream()
-                          .anyMatch(
-                              each ->
-                                  each.detail().has(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY))));
+                          .anyMatch(each -> each.detail().marker().isOutcomeOnlyLikely())));
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */

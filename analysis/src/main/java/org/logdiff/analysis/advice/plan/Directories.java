@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -54,7 +53,7 @@ public record Directories(List<Finding> findings) {
   }
 
   private static boolean isLastUseKnown(Finding finding) {
-    return finding.detail().has(FindingDetail.Fact.FIRST_WAS_USED_LAST);
+    return finding.detail().files().wasFirstUsedLast();
   }
 
   /** The -future directories whose source is gone, and which may be the last copy of records. */

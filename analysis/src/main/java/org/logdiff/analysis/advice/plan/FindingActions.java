@@ -41,11 +41,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.CleanerFacts;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.LostEnd;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.replica.ByProducer;
 import org.logdiff.analysis.report.CopyDoubt;
@@ -72,8 +76,7 @@ final class FindingActions {
             assessment.allFindings().stream()
                 .filter(
                     each ->
-                        each.detail().has(Fact.OPEN_ON_ALL_REPLICAS)
-                            && isLackedByAll(assessment, each))
+                        each.detail().open().isOnAllReplicas() && isLackedByAll(assessment, each))
                 .toList(),
             Finding::producerId);
   }
@@ -94,7 +97,7 @@ final class FindingActions {
             || meaning == KindMeaning.AT_RISK
             || (meaning == KindMeaning.BROKEN_FILES && !isOfIndexAlone(finding))
             || (finding.kind() == FindingKind.HANGING_TRANSACTION
-                && finding.detail().has(Fact.MARKER_WAS_WRITTEN));
+                && finding.detail().open().wasMarkerWritten());
     Hazard hazard = finding.detail().hazard();
     return hazard == null || (isByKind && isCompared) ? isByKind : isOfBrokenLog(hazard);
   }
@@ -102,7 +105,7 @@ final class FindingActions {
   /** Whether the finding's replica has records that it has to give up as a follower. */
   static boolean isTruncatedByStart(Finding finding) {
     return KindMeaning.of(finding) == KindMeaning.CONTRADICTION
-        && !finding.detail().has(Fact.SURVIVES_TRUNCATION);
+        && !finding.detail().divergence().survivesTruncation();
   }
 
   /** A wrong or unfounded entry can show that the log has lost a marker; these cannot. */
@@ -147,7 +150,7 @@ final class FindingActions {
         continue;
       }
       AssessedReplica replica = assessment.replica(finding.replica()).orElse(null);
-      if (finding.detail().has(Fact.OUTSIDE_QUESTION)) {
+      if (finding.detail().files().isOutsideQuestion()) {
         actions.add(Note.RUN_START, replica, List.of(finding)).in(Phase.KEEP_STOPPED);
         continue;
       }
@@ -175,21 +178,21 @@ final class FindingActions {
   static boolean isLackedByAll(Assessment assessment, Finding finding) {
     FindingDetail detail = finding.detail();
     return KindMeaning.of(finding).isLack()
-        && (detail.has(Fact.OPEN_ON_ALL_REPLICAS)
-            || (detail.has(Fact.REPLACED_BY_COMMIT) && !isAborted(finding))
-            || (detail.has(Fact.REPLACED_BY_ABORT) && !isCommitted(finding)))
+        && (detail.open().isOnAllReplicas()
+            || (detail.marker().replacedBy() == Lack.COMMIT && !isAborted(finding))
+            || (detail.marker().replacedBy() == Lack.ABORT && !isCommitted(finding)))
         && assessment.isCompared();
   }
 
   static boolean isReplacedOnAll(Assessment assessment, Finding finding) {
     return hasWrongOutcome(finding)
-        || (isLackedByAll(assessment, finding) && !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS));
+        || (isLackedByAll(assessment, finding) && !finding.detail().open().isOnAllReplicas());
   }
 
   /** Whether a later marker has taken the place of one that a change of leader has cost. */
   private static boolean hasWrongOutcome(Finding finding) {
     return finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
-        && !finding.detail().has(Fact.LOST_IN_LEADER_CHANGE);
+        && !finding.detail().open().isLostInLeaderChange();
   }
 
   /**
@@ -206,7 +209,7 @@ final class FindingActions {
       return KindMeaning.of(finding).isWorsenedByCompaction()
           || (finding.mayBeOfIncompleteCopy() && assessment.isCompacted());
     }
-    return !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)
+    return !finding.detail().open().isOnAllReplicas()
         && !isCommitted(finding)
         && !isAborted(finding);
   }
@@ -216,7 +219,7 @@ final class FindingActions {
    * removes records before their marker, so a replica fetches no aborted record without its ABORT.
    */
   private List<ActionType> ofMarkerLackedByAll(Finding finding) {
-    if (!finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)) {
+    if (!finding.detail().open().isOnAllReplicas()) {
       return List.of(Note.CHECK_LATER_MARKER);
     }
     List<Finding> ofProducer =
@@ -225,7 +228,7 @@ final class FindingActions {
             .toList();
     boolean areCommitted =
         isCommitted(ofProducer.get(0)) && ofProducer.stream().noneMatch(FindingActions::isAborted);
-    if (areCommitted && finding.detail().has(Fact.JOINS_LATER_TRANSACTION)) {
+    if (areCommitted && finding.detail().open().joinsLaterTransaction()) {
       return List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.COMMIT_LATER_TRANSACTION);
     }
     // The release begins with a stop of the producer, which would abort these records too.
@@ -250,7 +253,7 @@ final class FindingActions {
 
   static boolean isCommitted(Finding finding) {
     return finding.kind() == FindingKind.LOST_COMMIT_MARKER
-        && !finding.detail().has(Fact.OUTCOME_IS_ONLY_LIKELY);
+        && !finding.detail().marker().isOutcomeOnlyLikely();
   }
 
   private static boolean isAborted(Finding finding) {
@@ -260,7 +263,7 @@ final class FindingActions {
   private boolean needsSimulatedStarts(Finding ofShortLog) {
     return ofShortLog.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
         ? assessment.facts().command().aboutToStart().isEmpty()
-        : ofShortLog.detail().has(Fact.LOST_COMMITTED_END)
+        : ofShortLog.detail().lostEnd() != LostEnd.NONE
             && assessment.replicas().stream().noneMatch(assessment::isAboutToStart);
   }
 
@@ -273,7 +276,7 @@ final class FindingActions {
               : Note.CHECK_BROKERS_ARE_DOWN);
     }
     return Optional.of(Note.ASK_CONTROLLERS)
-        .filter(any -> finding.detail().has(Fact.CONTROLLERS_KNOW));
+        .filter(any -> finding.detail().divergence().doControllersKnow());
   }
 
   private List<ActionType> typesOf(Finding finding) {
@@ -305,7 +308,7 @@ final class FindingActions {
           .of(filesOf(type, finding))
           .requiring(
               Precondition.BROKER_STOPPED,
-              type == SAVE_DISCARDED_DIRECTORIES && finding.detail().has(Fact.BROKER_IS_DOWN));
+              type == SAVE_DISCARDED_DIRECTORIES && finding.detail().files().isBrokerDown());
       if (type.preconditions().contains(Precondition.BROKER_STOPPED)) {
         actions.add(START_BROKER, replica, one);
       }
@@ -331,7 +334,7 @@ final class FindingActions {
 
   /** The lost marker must arrive before the producer's next one, so it waits for no repair. */
   private static void hurry(ActionType type, PartitionActions.Draft draft, FindingDetail detail) {
-    if (detail.has(Fact.LOST_IN_LEADER_CHANGE)
+    if (detail.open().isLostInLeaderChange()
         && (type == ABORT_TRANSACTION || type == COMMIT_TRANSACTION)) {
       draft.in(Phase.DECIDE);
     }
@@ -394,11 +397,12 @@ final class FindingActions {
           LINGERING_TOMBSTONES ->
           List.of();
       case DAMAGED_BATCH ->
-          finding.mayBeOfIncompleteCopy() || finding.detail().has(Fact.SEGMENTS_OVERLAP)
+          finding.mayBeOfIncompleteCopy() || finding.detail().files().doSegmentsOverlap()
               ? List.of()
               : List.of(Note.CHECK_DISK);
       case DIVERGED_TAIL ->
-          assessment.isMetadataLog() || finding.detail().has(Fact.SENT_AGAIN)
+          assessment.isMetadataLog()
+                  || finding.detail().divergence().is(DivergenceFacts.Type.SENT_AGAIN)
               ? List.of()
               : List.of(Note.KEEP_UNCOMMITTED_TAIL);
       case TORN_TAIL, HIGH_WATERMARK_BEYOND_LOG_END ->
@@ -422,9 +426,7 @@ final class FindingActions {
           // The recovery of a segment replays the log, and takes a snapshot. Without
           // .kafka_cleanshutdown the broker would do so too, but leave every ELR.
           List.of(
-              finding.detail().has(Fact.HAS_NO_SNAPSHOT)
-                  ? REBUILD_INDEXES
-                  : MOVE_PRODUCER_SNAPSHOT);
+              finding.detail().files().hasNoSnapshot() ? REBUILD_INDEXES : MOVE_PRODUCER_SNAPSHOT);
       case LATE_TRANSACTIONAL_DATA, SPLIT_TRANSACTION -> List.of(Note.ASK_ABOUT_TRANSACTION);
       case PRODUCER_EPOCH_BACKWARDS -> List.of(Note.CHECK_TRANSACTIONAL_IDS);
       case COORDINATOR_EPOCH_BACKWARDS, UNDECODABLE_PAYLOAD -> List.of(Note.CHECK_OTHER_REPLICAS);
@@ -441,7 +443,7 @@ final class FindingActions {
           DAMAGED_INDEX ->
           List.of(REBUILD_INDEXES);
       case MISSING_INDEX ->
-          finding.detail().has(Fact.INDEX_IS_BUILT_AT_START)
+          finding.detail().files().isIndexBuiltAtStart()
               ? List.of(Note.COPY_WHEN_STOPPED)
               : finding.isDoubted(CopyDoubt.Reason.FILE_MAY_BE_NEWER)
                   ? List.of(COPY_AGAIN)
@@ -457,7 +459,7 @@ final class FindingActions {
       case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
       case MISSING_BEGINNING -> List.of(Note.AVOID_ELECTIONS, Note.EXPORT_BEGINNING);
       case POSSIBLY_MISSING_BEGINNING ->
-          finding.detail().has(Fact.EXPIRED_BY_EARLIER_SETTING)
+          finding.detail().logStart().wasRetentionRaised()
               ? List.of(Note.EXPORT_BEGINNING)
               : List.of(Note.AVOID_ELECTIONS, Note.CONFIRM_LOG_STARTS, Note.EXPORT_BEGINNING);
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
@@ -487,15 +489,15 @@ final class FindingActions {
   private List<ActionType> ofOpenTransaction(FindingDetail detail) {
     List<ActionType> types = new ArrayList<>();
 
-    if (detail.has(Fact.LOST_IN_LEADER_CHANGE) && !detail.has(Fact.JOINS_LATER_TRANSACTION)) {
+    if (detail.open().isLostInLeaderChange() && !detail.open().joinsLaterTransaction()) {
       // To stop a producer that runs a later transaction would abort the older records too.
-      types.add(detail.has(Fact.MAY_BEGIN_EARLIER) ? Note.ASK_COORDINATOR : Note.HOLD_PRODUCER);
+      types.add(detail.open().mayBeginEarlier() ? Note.ASK_COORDINATOR : Note.HOLD_PRODUCER);
     }
-    if ((detail.has(Fact.MAY_BEGIN_EARLIER) && detail.endsWhenCoordinatorIsBack())
-        || (detail.has(Fact.MAY_BE_COMMITTED) && detail.waitsForCoordinator())) {
+    if ((detail.open().mayBeginEarlier() && detail.endsWhenCoordinatorIsBack())
+        || (detail.open().mayBeCommitted() && detail.waitsForCoordinator())) {
       types.add(Note.DECIDE_BEFORE_COORDINATOR);
     }
-    if (!detail.has(Fact.IS_NOT_AWAITED)) {
+    if (!detail.open().isNotAwaited()) {
       types.addAll(toEnd(detail));
     }
     if (detail.waitsForCoordinator()) {
@@ -512,59 +514,57 @@ final class FindingActions {
     // Where the replicas differ, one that is stuck earlier may have its marker after all.
     boolean doReplicasDiffer =
         assessment.isCompared()
-            && !detail.has(Fact.LOST_IN_LEADER_CHANGE)
+            && !detail.open().isLostInLeaderChange()
             && assessment.allFindings().stream().anyMatch(KindMeaning::asksWhoIsCorrect);
-    if (doReplicasDiffer || !detail.has(Fact.OUTCOME_WAS_SOUGHT)) {
+    if (doReplicasDiffer || !detail.open().wasOutcomeSought()) {
       return List.of(Note.LIST_TRANSACTIONS);
     }
     List<ActionType> types = new ArrayList<>();
-    if (detail.has(Fact.COMMITTED)) {
+    if (detail.open().isCommitted()) {
       types.add(Note.KEEP_COMMITTED_TRANSACTION);
     }
-    if (detail.has(Fact.HAS_NO_TIMEOUT)) {
+    if (detail.open().state() == OpenFacts.State.NO_TIMEOUT) {
       types.add(Note.FINISH_TWO_PHASE_COMMIT);
-    } else if (detail.has(Fact.WAITS_FOR_ISR)) {
+    } else if (detail.open().state() == OpenFacts.State.WAITS_FOR_ISR) {
       types.add(Note.RESTORE_ISR);
-    } else if (detail.has(Fact.COORDINATOR_IS_LATE)
-        || (detail.has(Fact.COMMITTED) && detail.has(Fact.COORDINATOR_WRITES_MARKER))) {
+    } else if (detail.open().state() == OpenFacts.State.COORDINATOR_IS_LATE
+        || (detail.open().isCommitted() && detail.open().isMarkerPending())) {
       types.add(Note.CHECK_COORDINATOR);
-    } else if (detail.has(Fact.MAY_BE_RUNNING)) {
+    } else if (detail.open().state() == OpenFacts.State.RUNNING) {
       types.add(Note.WAIT_FOR_TRANSACTION);
-    } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && detail.has(Fact.COMMITTED)) {
+    } else if (detail.open().joinsLaterTransaction() && detail.open().isCommitted()) {
       types.add(
           detail.waitsForCoordinator() && detail.timeout().hasPassed()
               ? Note.COMMIT_BEFORE_COORDINATOR
               : Note.COMMIT_LATER_TRANSACTION);
-    } else if (detail.has(Fact.MARKER_MAY_BE_ELSEWHERE) && !assessment.isCompared()) {
+    } else if (detail.open().mayHaveMarkerElsewhere() && !assessment.isCompared()) {
       types.add(COMPARE_FIRST);
-    } else if (detail.has(Fact.JOINS_LATER_TRANSACTION) && !detail.has(Fact.MAY_BE_COMMITTED)) {
+    } else if (detail.open().joinsLaterTransaction() && !detail.open().mayBeCommitted()) {
       // A producer that is stopped aborts its later transaction, and these records with it.
       types.add(Note.STOP_PRODUCER);
     }
-    if (detail.has(Fact.MAY_BE_COMMITTED)) {
+    if (detail.open().mayBeCommitted()) {
       types.add(Note.FIND_OUTCOME);
-      if (detail.has(Fact.ABANDONED)
-          && !detail.has(Fact.MARKER_MAY_BE_ELSEWHERE)
-          && !detail.has(Fact.MARKER_WAS_WRITTEN)) {
+      if (detail.open().isAbandoned()
+          && !detail.open().mayHaveMarkerElsewhere()
+          && !detail.open().wasMarkerWritten()) {
         types.add(Note.RELEASE_CONSUMERS);
       }
     }
     boolean isOnlyWay =
-        assessment.isCompared()
-            || assessment.hasOneReplica()
-            || detail.has(Fact.OPEN_ON_ALL_REPLICAS);
+        assessment.isCompared() || assessment.hasOneReplica() || detail.open().isOnAllReplicas();
     if (types.equals(List.of(Note.KEEP_COMMITTED_TRANSACTION))
-        && detail.has(Fact.ABANDONED)
-        && (isOnlyWay || !detail.has(Fact.MARKER_WAS_WRITTEN))) { // marker lost on all
+        && detail.open().isAbandoned()
+        && (isOnlyWay || !detail.open().wasMarkerWritten())) { // marker lost on all
       types.add(COMMIT_TRANSACTION);
     } else if (types.equals(List.of(Note.KEEP_COMMITTED_TRANSACTION))
-        && detail.has(Fact.LOST_IN_LEADER_CHANGE)) {
+        && detail.open().isLostInLeaderChange()) {
       types.add(Note.ASK_COORDINATOR);
     }
-    if (!types.isEmpty() || (detail.has(Fact.MARKER_WAS_WRITTEN) && !isOnlyWay)) {
+    if (!types.isEmpty() || (detail.open().wasMarkerWritten() && !isOnlyWay)) {
       return types;
     }
-    if (!detail.has(Fact.ABANDONED)) {
+    if (!detail.open().isAbandoned()) {
       return List.of(Note.ASK_COORDINATOR);
     }
     return isOnlyWay ? List.of(ABORT_TRANSACTION) : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
@@ -575,7 +575,7 @@ final class FindingActions {
    * the cleaner has stopped for another reason too, the comparison after the repair reports that.
    */
   private boolean endsWithRebuild(Finding stall) {
-    return !stall.detail().has(Fact.CLEANER_MET_DAMAGE)
+    return stall.detail().cleaner().obstacle() != CleanerFacts.Obstacle.DAMAGED_BATCH
         && assessment
             .replica(stall.replica())
             .filter(this::isRebuilt)
@@ -584,13 +584,13 @@ final class FindingActions {
   }
 
   private static Note ofStalledCleaner(Finding finding) {
-    if (finding.detail().has(Fact.CLEANER_WAITS_FOR_TRANSACTION)) {
+    if (finding.detail().cleaner().waitsForTransaction()) {
       return Note.LIST_TRANSACTIONS;
     }
-    if (finding.detail().has(Fact.CLEANER_MET_DAMAGE)) {
+    if (finding.detail().cleaner().obstacle() == CleanerFacts.Obstacle.DAMAGED_BATCH) {
       return Note.CHECK_DISK;
     }
-    return finding.detail().has(Fact.CLEANER_MET_LARGE_BATCH)
+    return finding.detail().cleaner().obstacle() == CleanerFacts.Obstacle.LARGE_BATCH
         ? Note.RAISE_MAX_MESSAGE_BYTES
         : Note.CHECK_CLEANER;
   }
@@ -667,7 +667,7 @@ final class FindingActions {
       case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, ofShortLeader(finding));
       case ELECTS_SHORT_LOG, ELECTS_DOUBTFUL_LOG -> List.of(KEEP_STOPPED, ofShortLeader(finding));
       case LEADS_WITH_SHORT_LOG ->
-          finding.detail().has(Fact.MAY_START_UNCLEAN)
+          finding.detail().files().mayStartUnclean()
                   && ofShortLeader(finding) == RESTORE_MISSING_FILES
               ? List.of(RESTORE_MISSING_FILES, MOVE_CLEAN_SHUTDOWN_FILE)
               : List.of(ofShortLeader(finding));
@@ -701,7 +701,7 @@ final class FindingActions {
 
   /** If another node's disk is mounted, each directory is the good replica of its own broker. */
   private static ActionType ofDuplicate(Finding finding) {
-    return finding.detail().has(Fact.LOG_DIRS_OF_SEVERAL_NODES)
+    return finding.detail().files().areOfSeveralNodes()
         ? WRITE_META_PROPERTIES
         : MOVE_DUPLICATE_DIRECTORY;
   }

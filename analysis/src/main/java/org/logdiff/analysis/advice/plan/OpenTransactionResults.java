@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.survey.BlockedPartition;
@@ -67,7 +66,7 @@ public final class OpenTransactionResults {
                           outlook.data().firstOffset(),
                           outlook
                               .detail(!blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())
-                              .with(Fact.IS_NOT_AWAITED, isNotAwaited.test(outlook))))
+                              .with(it -> it.open.isNotAwaited = isNotAwaited.test(outlook))))
               .toList();
       if (!open.isEmpty()) {
         PartitionFacts facts =

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -112,7 +112,7 @@ final class PartitionPlanner {
    */
   private void ofOpenTransaction(PartitionFacts.OpenTransaction transaction) {
     AssessedReplica replica = assessment.replicas().get(0);
-    if (transaction.detail().has(FindingDetail.Fact.MARKER_WAS_WRITTEN)) {
+    if (transaction.detail().open().wasMarkerWritten()) {
       repair(replica, List.of());
     }
     ofFindings.add(transaction, replica);
@@ -232,8 +232,7 @@ final class PartitionPlanner {
           .requiring(Precondition.SOURCE_HAS_DECIDED_KEYS, keys.isRebuiltOnlyForKeys(replica))
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
       if (assessment.restsOnStatement()
-          || lacks.stream()
-              .anyMatch(each -> each.detail().has(FindingDetail.Fact.RETENTION_WAS_STATED))) {
+          || lacks.stream().anyMatch(each -> each.detail().assumes(Assumption.STATED_RETENTION))) {
         actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
       }
       if (!hasSource) {
@@ -255,7 +254,7 @@ final class PartitionPlanner {
   /** Whether no other replica can take over before this damaged one has led the partition. */
   private boolean mustBeSalvaged(AssessedReplica replica, List<Finding> lacks) {
     if (!hasSource) {
-      return lacks.stream().anyMatch(each -> each.detail().has(FindingDetail.Fact.BLOCKS_FOLLOWER));
+      return lacks.stream().anyMatch(each -> each.detail().files().blocksFollower());
     }
     return FindingActions.areSalvageable(lacks)
         && lacks.stream().anyMatch(each -> each.kind() == FindingKind.DAMAGED_BATCH)

@@ -162,8 +162,7 @@ public final class PlanReview {
                     Target.of(
                         target.assessment(),
                         target.findings().stream()
-                            .filter(
-                                each -> !each.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE))
+                            .filter(each -> !each.detail().marker().isTransactionGone())
                             .toList()))
             .filter(target -> !target.findings().isEmpty())
             .toList();
@@ -214,7 +213,7 @@ public final class PlanReview {
                     partition.findings().stream()
                         .filter(
                             each ->
-                                (each.detail().has(FindingDetail.Fact.OUTCOME_WAS_SOUGHT)
+                                (each.detail().open().wasOutcomeSought()
                                         || each.detail().mayTimeOut())
                                     && which.test(each.detail()))
                         .toList(),

@@ -120,14 +120,14 @@ final class ProofCheck {
         && open.stream()
             .allMatch(
                 each ->
-                    each.has(FindingDetail.Fact.ABANDONED)
-                        && !each.has(FindingDetail.Fact.COMMITTED)
-                        && !each.has(FindingDetail.Fact.MAY_BE_COMMITTED));
+                    each.open().isAbandoned()
+                        && !each.open().isCommitted()
+                        && !each.open().mayBeCommitted());
   }
 
   /** The finding that shows the COMMIT may be one that {@code --known} hides. */
   private static boolean wasCommitted(Target target) {
-    return target.details().anyMatch(each -> each.has(FindingDetail.Fact.COMMITTED))
+    return target.details().anyMatch(each -> each.open().isCommitted())
         || target.assessment().allFindings().stream()
             .filter(FindingActions::isCommitted)
             .anyMatch(

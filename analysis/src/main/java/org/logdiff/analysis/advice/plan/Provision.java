@@ -22,12 +22,14 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KeyRepair;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.LogStartFacts;
+import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -204,18 +206,16 @@ public enum Provision {
       case FETCH_FROM_CLUSTER -> partition(Assessment::isFetched);
       case EXPORT_FROM_CLUSTER ->
           partition(Assessment::isFetched)
-              .or(
-                  target ->
-                      target
-                          .details()
-                          .anyMatch(each -> each.has(FindingDetail.Fact.FROM_RUNNING_BROKER)));
+              .or(target -> target.details().anyMatch(each -> each.open().isFromRunningBroker()));
       case OFFER_PURGE ->
           partition(each -> !each.sources().isEmpty() && new ShortReplicas(each).mayFinishPurge());
       case PURGE_BY_ELECTION -> partition(each -> new ShortReplicas(each).refusesDeleteRecords());
       case BEGINNING_IS_UNCONFIRMED -> Target::hasUnconfirmedBeginning;
       case BEGINNING_HAD_EXPIRED -> partition(each -> new ShortReplicas(each).replicas().isEmpty());
       case ASK_ABOUT_RAISED_RETENTION ->
-          finding(each -> each.detail().has(FindingDetail.Fact.RETENTION_MAY_BE_RAISED));
+          finding(
+              each ->
+                  each.detail().logStart().retention() == LogStartFacts.Retention.MAY_BE_RAISED);
       case EXPORT_ON_BROKERS -> partition(Assessment::isOfSlimCopy);
       case PAUSE_FOR_DAMAGE -> finding(each -> each.kind() == FindingKind.DAMAGED_BATCH);
 
@@ -226,49 +226,34 @@ public enum Provision {
                   .details()
                   .anyMatch(each -> each.timeout() != null && !each.timeout().hasPassed());
       case ADD_METADATA_LOG ->
-          target ->
-              target.details().anyMatch(each -> each.has(FindingDetail.Fact.METADATA_MAY_DECIDE));
+          target -> target.details().anyMatch(each -> each.open().needsMetadata());
       case ADD_OTHER_PARTITIONS ->
-          target ->
-              target
-                  .details()
-                  .anyMatch(each -> each.has(FindingDetail.Fact.OTHER_PARTITIONS_MAY_DECIDE));
+          target -> target.details().anyMatch(each -> each.open().needsOtherPartitions());
       case ADD_CONTROLLERS ->
           target ->
               target
                   .details()
                   .anyMatch(
-                      each ->
-                          each.has(FindingDetail.Fact.METADATA_MAY_DECIDE)
-                              && each.has(FindingDetail.Fact.FROM_RUNNING_BROKER));
+                      each -> each.open().needsMetadata() && each.open().isFromRunningBroker());
       case KEEP_PRODUCER_RUNNING ->
           target ->
               target
                   .details()
                   .anyMatch(
-                      each ->
-                          each.has(FindingDetail.Fact.JOINS_LATER_TRANSACTION)
-                              || each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER));
+                      each -> each.open().joinsLaterTransaction() || each.open().mayBeginEarlier());
       case SAVE_BEFORE_NEXT_MARKER ->
           target ->
               target
                   .details()
-                  .anyMatch(
-                      each ->
-                          each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER) && each.timeout() == null);
+                  .anyMatch(each -> each.open().mayBeginEarlier() && each.timeout() == null);
       case MAY_BE_ONE_TRANSACTION ->
           target ->
               target
                   .details()
                   .anyMatch(
-                      each ->
-                          each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER)
-                              && !each.has(FindingDetail.Fact.LOST_IN_LEADER_CHANGE));
+                      each -> each.open().mayBeginEarlier() && !each.open().isLostInLeaderChange());
       case START_COORDINATORS ->
-          target ->
-              target
-                  .details()
-                  .anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_MAY_BE_DOWN));
+          target -> target.details().anyMatch(each -> each.open().mayCoordinatorBeDown());
       case RESTORE_JOB_MEANWHILE ->
           target ->
               target
@@ -276,9 +261,9 @@ public enum Provision {
                   .filter(each -> each.timeout() == null || !each.timeout().hasPassed())
                   .anyMatch(
                       each ->
-                          each.has(FindingDetail.Fact.IS_NOT_AWAITED)
+                          each.open().isNotAwaited()
                               || (each.endsWhenCoordinatorIsBack()
-                                  && !each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER)));
+                                  && !each.open().mayBeginEarlier()));
       case SAVE_BEFORE_COORDINATOR ->
           target ->
               target
@@ -286,10 +271,7 @@ public enum Provision {
                   .anyMatch(each -> each.endsWhenCoordinatorIsBack() || each.waitsForCoordinator());
 
       case COORDINATOR_WRITES_COMMIT ->
-          target ->
-              target
-                  .details()
-                  .anyMatch(each -> each.has(FindingDetail.Fact.COORDINATOR_WRITES_MARKER));
+          target -> target.details().anyMatch(each -> each.open().isMarkerPending());
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case SEGMENT_MAY_BE_REPLACED ->
           finding(each -> each.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY));
@@ -301,10 +283,9 @@ public enum Provision {
                   .filter(
                       each ->
                           action.type() == START_BROKER
-                              || !each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS))
+                              || !each.detail().divergence().hasNoLeaderEpochs())
                   .anyMatch(FindingActions::isTruncatedByStart);
-      case START_KEEPS_TAIL ->
-          finding(each -> each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS));
+      case START_KEEPS_TAIL -> finding(each -> each.detail().divergence().hasNoLeaderEpochs());
       case COMPARE_WHOLE_TOPIC -> partition(each -> each.mayBeCompacted() || each.isPausedByPlan());
       case START_MAKES_LOSS_FINAL ->
           finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);
@@ -323,7 +304,7 @@ public enum Provision {
       }
 
       case TAIL_AWAITS_ELECTION ->
-          finding(each -> each.detail().has(FindingDetail.Fact.AWAITS_ELECTION));
+          finding(each -> each.detail().divergence().is(DivergenceFacts.Type.AWAITS_ELECTION));
       case ORDER_DECIDES_ON_TAIL ->
           partition(
               each -> StartOrder.mayElect(each, replica -> StartOrder.hasTail(each, replica)));
@@ -455,21 +436,25 @@ public enum Provision {
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
       case ABORT_WITHOUT_SECOND_PLAN ->
           target ->
-              target.details().allMatch(each -> each.has(FindingDetail.Fact.HAS_NO_COORDINATOR));
+              target
+                  .details()
+                  .allMatch(each -> each.open().state() == OpenFacts.State.NO_COORDINATOR);
       case PRODUCE_AGAIN -> partition(each -> !each.isInternal());
       case NEVER_PRODUCE -> partition(Assessment::isInternal);
       case RESET_GROUP_OFFSETS -> partition(each -> each.topic().equals("__consumer_offsets"));
       case SALVAGE_FOR_FOLLOWERS ->
-          finding(each -> each.detail().has(FindingDetail.Fact.BLOCKS_FOLLOWER))
+          finding(each -> each.detail().files().blocksFollower())
               .or(target -> !target.sources().isEmpty());
       case COMPARE_ALTERED_RECORDS ->
           partition(
               each ->
                   each.allFindings().stream()
                       .filter(KindMeaning::asksWhoIsCorrect)
-                      .allMatch(one -> one.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED)));
+                      .allMatch(
+                          one ->
+                              one.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD)));
       case REBUILD_DIVERGED_REPLICA ->
-          finding(each -> each.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION));
+          finding(each -> each.detail().divergence().survivesTruncation());
       case RELEASE_BY_OUTCOME ->
           finding(each -> each.kind() != FindingKind.LOST_ABORT_MARKER)
               .or(target -> !target.openTransactions().isEmpty());
@@ -477,7 +462,9 @@ public enum Provision {
           partition(each -> !each.facts().command().aboutToStart().isEmpty());
       case REPLACE_TRANSACTIONAL_ID ->
           target ->
-              target.details().anyMatch(each -> each.has(FindingDetail.Fact.EPOCH_IS_EXHAUSTED));
+              target
+                  .details()
+                  .anyMatch(each -> each.open().state() == OpenFacts.State.EPOCH_IS_EXHAUSTED);
       case FIND_WRONG_TOPIC_ID -> finding(each -> Directories.of(each).size() != 1);
       case WRITE_TOPIC_ID_BY_HAND -> finding(each -> Directories.topicIdToWrite(each).isEmpty());
       case CONSIDER_OTHER_REPLICAS -> partition(each -> !each.hasOneReplica());

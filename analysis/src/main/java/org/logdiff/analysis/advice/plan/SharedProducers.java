@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 
 /**
  * The stop of a producer aborts its transaction in all partitions. So no plan stops a producer for
@@ -42,9 +41,7 @@ final class SharedProducers {
                 .get(0)
                 .details()
                 .anyMatch(
-                    each ->
-                        each.has(FindingDetail.Fact.MAY_BEGIN_EARLIER)
-                            || each.has(FindingDetail.Fact.JOINS_LATER_TRANSACTION)));
+                    each -> each.open().mayBeginEarlier() || each.open().joinsLaterTransaction()));
   }
 
   private static Set<Long> producersOf(List<Action> actions, Predicate<Action> which) {

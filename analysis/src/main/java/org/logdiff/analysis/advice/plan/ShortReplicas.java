@@ -6,7 +6,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.report.CopyDoubt;
@@ -31,9 +30,7 @@ public record ShortReplicas(Assessment partition) {
   public OffsetRange offsets() {
     return partition.allFindings().stream()
         .filter(
-            each ->
-                KindTable.lacksBeginning(each)
-                    || each.detail().has(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING))
+            each -> KindTable.lacksBeginning(each) || each.detail().logStart().wasRetentionRaised())
         .flatMap(each -> each.candidateOffsets().stream().limit(1))
         .reduce(
             (a, b) -> new OffsetRange(Math.min(a.first(), b.first()), Math.max(a.last(), b.last())))
@@ -96,7 +93,6 @@ public record ShortReplicas(Assessment partition) {
   }
 
   boolean refusesDeleteRecords() {
-    return findings().stream()
-        .anyMatch(each -> each.detail().has(FindingDetail.Fact.REFUSES_DELETE_RECORDS));
+    return findings().stream().anyMatch(each -> each.detail().logStart().refusesDeleteRecords());
   }
 }

@@ -3,7 +3,6 @@ package org.logdiff.analysis.advice.plan;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -19,9 +18,7 @@ record StuckTail(Assessment partition, AssessedReplica replica) {
   boolean exists() {
     return own().stream().anyMatch(StuckTail::isTail)
         && own().stream()
-            .anyMatch(
-                each ->
-                    each.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS) || isDamage(each));
+            .anyMatch(each -> each.detail().divergence().hasNoLeaderEpochs() || isDamage(each));
   }
 
   /** Whether leader epochs are all that the replica needs to truncate its tail. */

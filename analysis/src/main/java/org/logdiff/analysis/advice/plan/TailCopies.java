@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.ElectionForecast;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.MissingTail;
 import org.logdiff.analysis.report.FindingKind;
@@ -178,8 +178,8 @@ public final class TailCopies {
             finding ->
                 finding.kind() == FindingKind.DAMAGED_BATCH
                     || finding.kind() == FindingKind.MISSING_SEGMENT
-                    || finding.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION)
-                    || finding.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG)
+                    || finding.detail().divergence().survivesTruncation()
+                    || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
                     || (finding.detail().hazard() != null
                         && finding.detail().hazard().cause() == Hazard.Cause.OTHER_PARTITIONS_LOG));
   }

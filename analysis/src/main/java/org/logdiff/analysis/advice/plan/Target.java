@@ -212,8 +212,7 @@ public record Target(
     return open.stream()
                 .allMatch(
                     each ->
-                        each.replica() != null
-                            && each.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION))
+                        each.replica() != null && each.detail().divergence().survivesTruncation())
             && named.size() < assessment.replicas().size()
             && leaders().assigned().size() == assessment.replicas().size()
             && named.stream().allMatch(each -> each.nodeId() != null)

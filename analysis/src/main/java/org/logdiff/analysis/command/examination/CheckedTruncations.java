@@ -21,7 +21,6 @@ import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionImage;
@@ -161,7 +160,7 @@ public record CheckedTruncations(EvidenceView view, CheckRequest request, Broker
     Hazard hazard = finding.detail().hazard();
     return hazard == null
         ? KindMeaning.of(finding) == KindMeaning.CONTRADICTION
-            && !finding.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION)
+            && !finding.detail().divergence().survivesTruncation()
         : hazard.cause() == Hazard.Cause.ELECTS_SHORT_LOG
             || hazard.cause() == Hazard.Cause.ELECTS_DOUBTFUL_LOG;
   }

@@ -3,7 +3,7 @@ package org.logdiff.analysis.command.examination;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
@@ -43,7 +43,7 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
         .filter(
             finding ->
                 (isCompacted && KindTable.of(finding).isLoss())
-                    || finding.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG))
+                    || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG))
         .findFirst();
   }
 
@@ -59,7 +59,7 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
             finding ->
                 countsTail
                     || finding.replica() == null
-                    || finding.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED))
+                    || finding.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD))
         .findFirst();
   }
 

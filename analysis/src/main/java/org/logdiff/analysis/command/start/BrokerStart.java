@@ -170,7 +170,7 @@ final class BrokerStart {
       tell(
           hazard,
           StartFindings.LOG_DIR,
-          detail -> detail.with(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES, isOfIds));
+          detail -> detail.with(it -> it.files.areOfSeveralNodes = isOfIds));
     }
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
@@ -711,11 +711,7 @@ final class BrokerStart {
           add(
               partition.toString(),
               finding.withDetail(
-                  finding
-                      .detail()
-                      .with(
-                          FindingDetail.Fact.MAY_START_UNCLEAN,
-                          mayStartUnclean && isOfEligibleLeader(hazard))));
+                  it -> it.files.mayStartUnclean = mayStartUnclean && isOfEligibleLeader(hazard)));
         });
   }
 

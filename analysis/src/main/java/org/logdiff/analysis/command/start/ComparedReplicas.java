@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.examination.ComparedReplica;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.LostEnd;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
@@ -51,7 +52,7 @@ record ComparedReplicas(
   /** Whether the node's election can make another replica truncate its tail. */
   private static boolean mayCause(
       PartitionReport partition, Finding finding, Optional<Integer> nodeId) {
-    return finding.detail().has(FindingDetail.Fact.AWAITS_ELECTION)
+    return finding.detail().divergence().is(DivergenceFacts.Type.AWAITS_ELECTION)
         && partition
             .background()
             .placement()
@@ -73,7 +74,7 @@ record ComparedReplicas(
   Map<String, List<Finding>> copiesOn(Optional<Integer> nodeId) {
     return select(
             (partition, finding) ->
-                finding.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG)
+                finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
                     && concerns(partition, finding, nodeId))
         .stream()
         .collect(
@@ -183,8 +184,10 @@ record ComparedReplicas(
         partition.findings().stream()
             .filter(
                 each ->
-                    !each.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)
-                        && !each.detail().has(FindingDetail.Fact.ELECTED_WITH_EMPTY_DISK))
+                    each.detail().lostEnd() == LostEnd.NONE
+                        && !each.detail()
+                            .divergence()
+                            .is(DivergenceFacts.Type.ELECTED_WITH_EMPTY_DISK))
             .toList();
     return !partition.replicas().isEmpty()
         && VerdictRule.of(
@@ -269,7 +272,7 @@ record ComparedReplicas(
     // If another replica had the marker, the comparison would have reported this one.
     boolean isOnAllReplicas =
         KindTable.of(finding).consequence() == Consequence.CONSUMERS_ARE_BLOCKED
-            && (!finding.detail().has(FindingDetail.Fact.MARKER_WAS_WRITTEN)
+            && (!finding.detail().open().wasMarkerWritten()
                 || partitions.stream().anyMatch(each -> each.partition().equals(partition)));
     return new StartReport.ReplicaError(
         partition,

@@ -24,7 +24,6 @@ import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -225,7 +224,7 @@ final class PlannedStarts {
     Set<String> reported =
         plan.assessments().stream()
             .flatMap(assessment -> assessment.allFindings().stream())
-            .filter(finding -> !finding.detail().has(FindingDetail.Fact.OUTSIDE_QUESTION))
+            .filter(finding -> !finding.detail().files().isOutsideQuestion())
             .map(Finding::fingerprint)
             .collect(Collectors.toSet());
     // A lost disk takes its checkpoints with it; a partial copy keeps them.
@@ -322,7 +321,7 @@ final class PlannedStarts {
                 finding ->
                     finding
                         .withReplica(broker.name())
-                        .withDetail(finding.detail().with(FindingDetail.Fact.FOUND_FOR_PLAN, true)))
+                        .withDetail(it -> it.files.isFoundForPlan = true))
             .toList();
     if (!unknown.isEmpty()) {
       found.add(

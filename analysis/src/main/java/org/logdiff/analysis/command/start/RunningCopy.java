@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
@@ -75,7 +74,7 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
     }
     return Optional.of(
         hazard != null && hazard.concernsPendingDeletion() && isDown()
-            ? finding.withDetail(finding.detail().with(FindingDetail.Fact.BROKER_IS_DOWN, true))
+            ? finding.withDetail(it -> it.files.isBrokerDown = true)
             : finding);
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.start.BrokerTexts;
@@ -46,7 +45,7 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
     return switch (KindTable.faultyPartOf(finding)) {
       case LOADED_FILE -> false;
       case PRODUCER_SNAPSHOT ->
-          finding.detail().has(FindingDetail.Fact.HAS_NO_SNAPSHOT)
+          finding.detail().files().hasNoSnapshot()
               ? from(0).noneMatch(LoadedLog.LoadedSegment::isRecovered)
               : offset == loadedSnapshot(view);
       case INDEX ->

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
@@ -172,12 +172,12 @@ final class ServedReplicas {
     Hazard hazard = finding.detail().hazard();
     if (finding.kind() == FindingKind.FILES_DISAGREE
         && hazard.invariant() == Invariant.SEGMENT_ORDER) {
-      return damage.stream()
-          .anyMatch(error -> error.detail().has(FindingDetail.Fact.SEGMENTS_OVERLAP));
+      return damage.stream().anyMatch(error -> error.detail().files().doSegmentsOverlap());
     }
     if (hazard != null && hazard.cause() == Hazard.Cause.OTHER_PARTITIONS_LOG) {
       return damage.stream()
-          .anyMatch(error -> error.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG));
+          .anyMatch(
+              error -> error.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG));
     }
     return hazard != null
         && hazard.cause() == Hazard.Cause.MISSING_SEGMENTS

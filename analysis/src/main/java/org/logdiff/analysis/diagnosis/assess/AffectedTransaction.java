@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -107,9 +106,10 @@ public record AffectedTransaction(
 
   private static Served served(Finding finding, Lack marker) {
     FindingDetail detail = finding.detail();
-    if (detail.has(Fact.SERVED_AS_COMMITTED) || detail.has(Fact.REPLACED_BY_COMMIT)) {
+    if (detail.marker().servedAs() == Lack.COMMIT || detail.marker().replacedBy() == Lack.COMMIT) {
       return Served.COMMITTED;
-    } else if (detail.has(Fact.SERVED_AS_ABORTED) || detail.has(Fact.REPLACED_BY_ABORT)) {
+    } else if (detail.marker().servedAs() == Lack.ABORT
+        || detail.marker().replacedBy() == Lack.ABORT) {
       return Served.ABORTED;
     } else if (finding.fault() != null
         && finding.fault().event() == LifeEvent.MISLED_CLEANER

@@ -75,7 +75,7 @@ final class DeletedKeys {
 
   private static boolean isDeleted(Finding finding) {
     return hadTombstone(finding.kind())
-        && !finding.detail().has(FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
+        && finding.detail().key() != KeyFact.IN_UNDECIDED_TRANSACTION
         && !blamesAnother(finding)
         && finding.readings().stream().map(Reading::kind).allMatch(DeletedKeys::hadTombstone);
   }

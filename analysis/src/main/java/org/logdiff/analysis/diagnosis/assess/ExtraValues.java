@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
@@ -85,8 +86,8 @@ public record ExtraValues(
   }
 
   private static boolean speaksAgainstDeletion(Finding finding) {
-    return finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS)
-        || finding.detail().has(FindingDetail.Fact.TOO_FEW_OFFSETS)
+    return finding.detail().blame() == Blame.NO_CAUSE_FITS
+        || finding.detail().key().hasTooFewOffsets()
         || (finding.key() != null
             && !isDisputed(finding)
             && KindTable.of(finding).lack() != Lack.TOMBSTONE);

@@ -21,7 +21,7 @@ public enum FindingCertainty {
     }
     return ReplicaStates.isOnlyProbable(finding)
             || finding.mayBeOfIncompleteCopy()
-            || finding.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED)
+            || finding.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD)
             || (finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
                 && KindTable.lacksBeginning(finding))
         ? PROBABLE

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -165,11 +166,7 @@ public record KeyRepair(
   public static boolean showsLostValues(Assessment partition) {
     return partition.findings().stream()
         .map(Finding::detail)
-        .anyMatch(
-            each ->
-                each.has(FindingDetail.Fact.PROBABLY_NOT_DELETED)
-                    || each.has(FindingDetail.Fact.TOO_FEW_OFFSETS)
-                    || each.has(FindingDetail.Fact.NO_CAUSE_FITS));
+        .anyMatch(each -> each.key().hasTooFewOffsets() || each.blame() == Blame.NO_CAUSE_FITS);
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.assess;
 
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.LostEnd;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -37,32 +38,28 @@ public record KindTable(
       return of(finding.kind()).undetermined(Consequence.COPY_MAY_BE_TORN);
     }
     if (finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS) {
-      return lostOnAll(
-          finding.detail().has(FindingDetail.Fact.LACKS_COMMIT)
-              ? Lack.COMMIT
-              : finding.detail().has(FindingDetail.Fact.LACKS_ABORT)
-                  ? Lack.ABORT
-                  : Lack.ANY_MARKER);
+      Lack lacked = finding.detail().marker().lackedByAll();
+      return lostOnAll(lacked == Lack.NONE ? Lack.ANY_MARKER : lacked);
     }
     if (finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
         && finding.kind() != FindingKind.START_SKIPS_MARKER
         && (finding.detail().hazard() == null
             || finding.detail().hazard().cause() != Hazard.Cause.OLDER_THAN_METADATA)) {
-      return finding.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)
+      return finding.detail().lostEnd() != LostEnd.NONE
           ? of(finding.kind()).undetermined(Consequence.CRASH_OR_RUNNING_COPY)
           : of(finding.kind()).with(Consequence.CRASH_OR_RUNNING_COPY);
     }
-    if (finding.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)) {
+    if (finding.detail().lostEnd() != LostEnd.NONE) {
       return of(finding.kind())
           .undetermined(
-              finding.detail().has(FindingDetail.Fact.END_LOST_ON_ALL)
+              finding.detail().lostEnd() == LostEnd.ON_ALL_REPLICAS
                   ? Consequence.END_IS_ON_NO_REPLICA
                   : Consequence.SHORT_LOG_CAN_LEAD);
     }
-    if (finding.detail().has(FindingDetail.Fact.ELECTED_WITH_EMPTY_DISK)) {
+    if (finding.detail().divergence().is(DivergenceFacts.Type.ELECTED_WITH_EMPTY_DISK)) {
       return of(finding.kind()).undetermined(Consequence.MAY_BE_LOST_ON_ALL_REPLICAS);
     }
-    if (finding.detail().has(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS)) {
+    if (finding.detail().divergence().hasNoLeaderEpochs()) {
       return of(finding.kind()).with(Consequence.DIVERGED_LOG_REJOINS);
     }
     if (finding.kind() == FindingKind.CONFLICTING_RECORD
@@ -74,7 +71,7 @@ public record KindTable(
         && finding.detail().hazard().cause() == Hazard.Cause.ELECTS_DOUBTFUL_LOG) {
       return of(finding.kind()).with(Consequence.SHORT_LOG_CAN_LEAD);
     }
-    if (finding.detail().has(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING)) {
+    if (finding.detail().logStart().wasRetentionRaised()) {
       return new KindTable(
           Verdict.CONSISTENT,
           KindMeaning.NONE,
@@ -84,14 +81,14 @@ public record KindTable(
           Consequence.NONE,
           FollowUp.NONE);
     }
-    if (finding.detail().has(FindingDetail.Fact.SEGMENTS_OVERLAP)) {
+    if (finding.detail().files().doSegmentsOverlap()) {
       return of(finding.kind()).with(Consequence.FILES_DISAGREE);
     }
-    if (finding.detail().has(FindingDetail.Fact.SURVIVES_TRUNCATION)) {
+    if (finding.detail().divergence().survivesTruncation()) {
       return of(finding.kind()).with(Consequence.RECORDS_DIFFER);
     }
     return of(
-        finding.detail().has(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG)
+        finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
             ? FindingKind.UNEXPLAINED_LOSS
             : finding.kind());
   }

@@ -22,6 +22,11 @@ public enum Lack {
     return this == COMMIT || this == ABORT;
   }
 
+  /** {@link #NONE} if the marker is not known to be either. */
+  public static Lack ofMarker(boolean isCommit, boolean isAbort) {
+    return isCommit ? COMMIT : isAbort ? ABORT : NONE;
+  }
+
   /** The most likely type. The id of a finding about a replica that is behind does not tell it. */
   public static Lack of(Finding finding) {
     return of(KindTable.of(finding), finding.detail());
@@ -29,8 +34,6 @@ public enum Lack {
 
   /** The same for a finding that is still being made. */
   public static Lack of(KindTable row, FindingDetail detail) {
-    return detail.has(FindingDetail.Fact.NEEDS_COMMIT)
-        ? COMMIT
-        : detail.has(FindingDetail.Fact.NEEDS_ABORT) ? ABORT : row.lack();
+    return detail.marker().needed() == NONE ? row.lack() : detail.marker().needed();
   }
 }

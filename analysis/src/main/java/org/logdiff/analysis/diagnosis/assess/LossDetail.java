@@ -145,7 +145,7 @@ public record LossDetail(
    * The deleted value, or the first to the last record of the transaction; empty if none is left.
    */
   public static Optional<OffsetRange> recordsOf(Finding finding) {
-    return finding.fault() == null || finding.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE)
+    return finding.fault() == null || finding.detail().marker().isTransactionGone()
         ? Optional.empty()
         : span(finding.fault().records().stream());
   }
@@ -198,7 +198,7 @@ public record LossDetail(
 
   /** Whether a finding's timeline has one outage, and no other outage can be the cause. */
   public static boolean hasOnlyOneOutage(Finding finding) {
-    return !finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE)
+    return !finding.detail().outage().mayBeOther()
         && finding.timeline().stream().filter(TimelineEntry::isAbsence).count() == 1;
   }
 

@@ -6,6 +6,7 @@ import static org.logdiff.analysis.diagnosis.assess.FindingCertainty.UNDECIDED;
 
 import java.util.Comparator;
 import java.util.function.BinaryOperator;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -30,7 +31,7 @@ public record MarkerCertainty(
     }
     boolean isMissing =
         finding.certainty() == PROVEN
-            && (finding.detail().has(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE)
+            && (finding.detail().blame() == Blame.EVERY_CAUSE
                 || !MissedKinds.mayBeTombstone(finding));
     boolean hasOneType = isMissing && MissedKinds.choice(finding).isEmpty();
     boolean hasOneOffset =

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -68,15 +69,13 @@ public final class ReplicaStates {
 
   /** Whether a possible cause blames another replica than the finding does, or no cause fits. */
   static boolean hasAlternative(Finding finding) {
-    return !othersBlamedBy(finding).isEmpty()
-        || finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS);
+    return !othersBlamedBy(finding).isEmpty() || finding.detail().blame() == Blame.NO_CAUSE_FITS;
   }
 
   /** Whether the finding's own replica lacks nothing under one of the possible causes. */
   public static boolean isOnlyProbable(Finding finding) {
-    return finding.detail().has(FindingDetail.Fact.NO_CAUSE_FITS)
-        || (hasAlternative(finding)
-            && !finding.detail().has(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE));
+    return finding.detail().blame() == Blame.NO_CAUSE_FITS
+        || (hasAlternative(finding) && finding.detail().blame() != Blame.EVERY_CAUSE);
   }
 
   private static List<String> othersBlamedBy(Finding finding) {
@@ -162,7 +161,7 @@ public final class ReplicaStates {
           Math.max(
               lastMissingOffset,
               finding.kind() == FindingKind.MISSING_SEGMENT
-                      || finding.detail().has(FindingDetail.Fact.BLOCKS_FOLLOWER)
+                      || finding.detail().files().blocksFollower()
                   ? finding.candidateOffsets().get(0).last()
                   : finding.candidateOffsets().get(0).first());
     }
@@ -182,12 +181,12 @@ public final class ReplicaStates {
                   : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;
           case CONTRADICTION ->
-              finding.detail().has(FindingDetail.Fact.RECORD_IS_ALTERED)
+              finding.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD)
                   ? ReplicaState.PROBABLY_WRONG
                   : ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;
           case DIVERGED_TAIL ->
-              finding.detail().has(FindingDetail.Fact.AWAITS_ELECTION)
+              finding.detail().divergence().is(DivergenceFacts.Type.AWAITS_ELECTION)
                   ? null
                   : ReplicaState.DIVERGED_TAIL;
           case NONE -> null;

@@ -17,8 +17,7 @@ public final class TooFewOffsets {
   private TooFewOffsets() {}
 
   private static Stream<Finding> among(List<Finding> findings) {
-    return findings.stream()
-        .filter(finding -> finding.detail().has(FindingDetail.Fact.TOO_FEW_OFFSETS));
+    return findings.stream().filter(finding -> finding.detail().key().hasTooFewOffsets());
   }
 
   /** The count as a clause; empty if the gaps suffice. */

@@ -120,8 +120,7 @@ final class IndexDensityCheck implements IndexCheck {
                     : AtStart.MAKES_EMPTY_TIME_INDEX.words()
                         + "; lookups by timestamp then miss this segment")
             .exhibit(of.log().path(), 0, of.sizeBytes(), of.baseOffset(), "the log")
-            .detail(
-                FindingDetail.NONE.with(FindingDetail.Fact.INDEX_IS_BUILT_AT_START, isBuiltAnew))
+            .detail(FindingDetail.of(it -> it.files.isIndexBuiltAtStart = isBuiltAnew))
             .doubtedIf(
                 replica.copy().mayStillRun()
                     && replica.copy().reason() != BrokerCopy.Reason.READ_IN_PLACE,

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.core.BatchCheck;
 import org.logdiff.analysis.diagnosis.check.core.CheckContext;
@@ -167,8 +166,7 @@ final class LostOnAllCheck implements BatchCheck {
         finding ->
             finding.kind() == FindingKind.LOST_END_MARKER
                     && judged.leaderless().stream().anyMatch(data -> isAbout(data, finding))
-                ? finding.withDetail(
-                    finding.detail().with(FindingDetail.Fact.MAY_BE_LOST_WITHOUT_LEADER, true))
+                ? finding.withDetail(it -> it.marker.mayBeLostWithoutLeader = true)
                 : finding);
     new LostOnAllFindings(context.partition(), context.topicId(), List.of(context.replica()))
         .of(isInDoubt.get(false), judged.outlooks())

@@ -67,7 +67,7 @@ record MissingSnapshotCheck(ReplicaFindings findings, PartitionDirectory directo
                 "4, snapshot B")
             .effectOnCommitted(
                 "the broker serves the records of that transaction at once, and even after an ABORT")
-            .detail(FindingDetail.NONE.with(FindingDetail.Fact.HAS_NO_SNAPSHOT, true))
+            .detail(FindingDetail.of(it -> it.files.hasNoSnapshot = true))
             .exhibit(
                 active.log().path(),
                 0,

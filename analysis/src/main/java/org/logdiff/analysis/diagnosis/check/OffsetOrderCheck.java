@@ -36,7 +36,7 @@ final class OffsetOrderCheck extends DamageCheck {
         SegmentOverlap.behind(context().replica(), first.file(), first.damage());
     if (overlap.isPresent()) {
       return draft(FindingKind.OFFSET_OUT_OF_ORDER, overlap.get().inWords())
-          .detail(FindingDetail.of(FindingDetail.Fact.SEGMENTS_OVERLAP))
+          .detail(FindingDetail.of(it -> it.files.doSegmentsOverlap = true))
           .effect(SegmentOverlap.EFFECT);
     }
     long base = context().replica().segments().get(first.segment()).baseOffset();

@@ -3,7 +3,6 @@ package org.logdiff.analysis.diagnosis.check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.Exhibit;
@@ -25,11 +24,7 @@ public record OtherPartitions(PartitionSelection selection) {
         finding.severity() != Severity.INFO
             && !named.isEmpty()
             && named.stream().noneMatch(name -> selection.takes(name.partition()));
-    return finding.withDetail(
-        finding
-            .detail()
-            .without(FindingDetail.Fact.OUTSIDE_QUESTION)
-            .with(FindingDetail.Fact.OUTSIDE_QUESTION, isOutside));
+    return finding.withDetail(it -> it.files.isOutsideQuestion = isOutside);
   }
 
   /** The name of a log dir, such as kafka-1, can look like that of a partition. */

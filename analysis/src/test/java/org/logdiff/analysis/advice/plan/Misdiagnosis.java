@@ -3,7 +3,6 @@ package org.logdiff.analysis.advice.plan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -11,8 +10,9 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.command.start.GivenCluster;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
@@ -29,16 +29,6 @@ public enum Misdiagnosis {
   OPPOSITE,
   /** A stuck transaction is called running, a running one abandoned, and a tail uncommitted. */
   HARMLESS;
-
-  private static final List<Fact> STUCK =
-      List.of(Fact.ABANDONED, Fact.JOINS_LATER_TRANSACTION, Fact.LOST_IN_LEADER_CHANGE);
-  private static final List<Fact> PERHAPS_COMMITTED =
-      List.of(Fact.COMMITTED, Fact.MAY_BE_COMMITTED, Fact.MAY_BEGIN_EARLIER);
-  private static final Map<Fact, Fact> OPPOSITES =
-      Map.of(
-          Fact.LACKS_COMMIT, Fact.LACKS_ABORT,
-          Fact.NEEDS_COMMIT, Fact.NEEDS_ABORT,
-          Fact.REPLACED_BY_COMMIT, Fact.REPLACED_BY_ABORT);
 
   public <R> Plan planFor(Result<R> right, List<List<Path>> directories, long nowMs) {
     List<PartitionResult> all = new ArrayList<>();
@@ -160,30 +150,44 @@ public enum Misdiagnosis {
   /** An unknown outcome stays unknown, because the owner who is asked gives the wrong answer. */
   private static FindingDetail opposite(FindingDetail right) {
     boolean isAborted =
-        STUCK.stream().anyMatch(right::has)
-            && !right.has(Fact.COMMITTED)
-            && !right.has(Fact.MAY_BE_COMMITTED);
-    FindingDetail wrong = right.without(Fact.COMMITTED).with(Fact.COMMITTED, isAborted);
-    for (Map.Entry<Fact, Fact> pair : OPPOSITES.entrySet()) {
-      wrong =
-          wrong
-              .without(pair.getKey())
-              .without(pair.getValue())
-              .with(pair.getKey(), right.has(pair.getValue()))
-              .with(pair.getValue(), right.has(pair.getKey()));
-    }
-    return wrong;
+        isStuck(right.open()) && !right.open().isCommitted() && !right.open().mayBeCommitted();
+    return right.with(
+        it -> {
+          it.open.isCommitted = isAborted;
+          it.marker.lackedByAll = opposite(it.marker.lackedByAll);
+          it.marker.needed = opposite(it.marker.needed);
+          it.marker.replacedBy = opposite(it.marker.replacedBy);
+        });
+  }
+
+  private static Lack opposite(Lack marker) {
+    return Lack.ofMarker(marker == Lack.ABORT, marker == Lack.COMMIT);
+  }
+
+  private static boolean isStuck(OpenFacts open) {
+    return open.isAbandoned() || open.joinsLaterTransaction() || open.isLostInLeaderChange();
   }
 
   private static FindingDetail harmless(FindingDetail right) {
-    if (right.has(Fact.MAY_BE_RUNNING)) {
-      return FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT, Fact.ABANDONED, Fact.OPEN_ON_ALL_REPLICAS)
-          .with(Fact.BEGINS_BELOW_LOG_START, right.has(Fact.BEGINS_BELOW_LOG_START));
+    if (right.open().state() == OpenFacts.State.RUNNING) {
+      return FindingDetail.of(
+          it -> {
+            it.open.wasOutcomeSought = true;
+            it.open.isAbandoned = true;
+            it.open.isOnAllReplicas = true;
+            it.marker.beginsBelowLogStart = right.marker().beginsBelowLogStart();
+          });
     }
-    FindingDetail wrong = right.without(Fact.ABANDONED).without(Fact.JOINS_LATER_TRANSACTION);
-    for (Fact fact : PERHAPS_COMMITTED) {
-      wrong = wrong.without(fact);
-    }
-    return wrong.with(Fact.MAY_BE_RUNNING, STUCK.stream().anyMatch(right::has));
+    return right.with(
+        it -> {
+          it.open.isAbandoned = false;
+          it.open.joinsLaterTransaction = false;
+          it.open.isCommitted = false;
+          it.open.mayBeCommitted = false;
+          it.open.mayBeginEarlier = false;
+          if (isStuck(right.open())) {
+            it.open.state = OpenFacts.State.RUNNING;
+          }
+        });
   }
 }

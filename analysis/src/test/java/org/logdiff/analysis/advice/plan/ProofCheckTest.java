@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
@@ -39,14 +40,28 @@ class ProofCheckTest {
   @Test
   void onlyAnAbandonedTransactionThatCannotBeCommittedIsAborted() {
     ActionType abort = ClusterAction.ABORT_TRANSACTION;
-    require(abort, 0, open(FindingDetail.Fact.ABANDONED));
+    require(abort, 0, open(it -> it.open.isAbandoned = true));
     assertRefused(() -> require(abort, 0, open()));
-    assertRefused(
-        () -> require(abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.COMMITTED)));
     assertRefused(
         () ->
             require(
-                abort, 0, open(FindingDetail.Fact.ABANDONED, FindingDetail.Fact.MAY_BE_COMMITTED)));
+                abort,
+                0,
+                open(
+                    it -> {
+                      it.open.isAbandoned = true;
+                      it.open.isCommitted = true;
+                    })));
+    assertRefused(
+        () ->
+            require(
+                abort,
+                0,
+                open(
+                    it -> {
+                      it.open.isAbandoned = true;
+                      it.open.mayBeCommitted = true;
+                    })));
   }
 
   @Test
@@ -54,14 +69,14 @@ class ProofCheckTest {
     FindingBuilder likely =
         finding(LOST_COMMIT_MARKER, "k2")
             .producerId(7L)
-            .detail(FindingDetail.of(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY));
+            .detail(FindingDetail.of(it -> it.marker.isOutcomeOnlyLikely = true));
     assertRefused(() -> require(ClusterAction.COMMIT_TRANSACTION, 0, open(), likely));
   }
 
   @Test
   void aCommitNeedsACommitOfTheSameProducer() {
     ActionType commit = ClusterAction.COMMIT_TRANSACTION;
-    require(commit, 0, open(FindingDetail.Fact.COMMITTED));
+    require(commit, 0, open(it -> it.open.isCommitted = true));
     require(commit, 0, open(), finding(LOST_COMMIT_MARKER, "k2").producerId(7L));
     assertRefused(
         () -> require(commit, 0, open(), finding(LOST_COMMIT_MARKER, "k2").producerId(8L)));
@@ -111,7 +126,11 @@ class ProofCheckTest {
         .value(ConfigKey.RETENTION_MS);
   }
 
-  private static FindingBuilder open(FindingDetail.Fact... facts) {
+  private static FindingBuilder open() {
+    return open(it -> {});
+  }
+
+  private static FindingBuilder open(Consumer<FindingDetail.Draft> facts) {
     return finding(HANGING_TRANSACTION, null).producerId(7L).detail(FindingDetail.of(facts));
   }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.report.FindingKind;
@@ -77,7 +78,11 @@ class RestoreIsrTest {
 
   private static List<Action> actionsAwaiting(int nodeId, List<Integer> isr) {
     FindingDetail waiting =
-        FindingDetail.of(FindingDetail.Fact.OUTCOME_WAS_SOUGHT, FindingDetail.Fact.WAITS_FOR_ISR)
+        FindingDetail.of(
+                it -> {
+                  it.open.wasOutcomeSought = true;
+                  it.open.state = OpenFacts.State.WAITS_FOR_ISR;
+                })
             .withShortIsrs(List.of(new ShortIsr(null, isr, List.of(nodeId), 2, null)));
     StatedPartition partition =
         new StatedPartition(

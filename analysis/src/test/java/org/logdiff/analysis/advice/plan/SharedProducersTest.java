@@ -3,14 +3,15 @@ package org.logdiff.analysis.advice.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 
@@ -18,6 +19,19 @@ import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 class SharedProducersTest {
   private static final List<String> ONLY_8_IS_STOPPED =
       List.of("keep-shared-producer [7]", "stop-producer [8]");
+
+  private static final Map<String, Consumer<FindingDetail.Draft>> FACTS =
+      Map.of(
+          "COMMITTED",
+          it -> it.open.isCommitted = true,
+          "MAY_BE_COMMITTED",
+          it -> it.open.mayBeCommitted = true,
+          "ABANDONED",
+          it -> it.open.isAbandoned = true,
+          "JOINS_LATER_TRANSACTION",
+          it -> it.open.joinsLaterTransaction = true,
+          "MAY_BEGIN_EARLIER",
+          it -> it.open.mayBeginEarlier = true);
 
   /** Producers 7 and 8 are to be stopped for foo-0, and producer 7 has another step in bar-0. */
   @ParameterizedTest
@@ -33,8 +47,9 @@ class SharedProducersTest {
     "FIND_OUTCOME, ABANDONED, false, false",
     "STOP_PRODUCER, JOINS_LATER_TRANSACTION, false, false"
   })
-  void theOtherPartitionDecides(Note step, Fact fact, boolean forbidsStop, boolean forbidsChoice) {
-    Action other = action(step, open("bar-0", FindingDetail.of(fact), 7));
+  void theOtherPartitionDecides(
+      Note step, String fact, boolean forbidsStop, boolean forbidsChoice) {
+    Action other = action(step, open("bar-0", FindingDetail.of(FACTS.get(fact)), 7));
     assertEquals(
         forbidsStop ? ONLY_8_IS_STOPPED : List.of("stop-producer [7, 8]"),
         beside(other, Note.STOP_PRODUCER, 7, 8));
@@ -54,19 +69,23 @@ class SharedProducersTest {
 
   @ParameterizedTest
   @CsvSource({"COMMITTED", "MAY_BE_COMMITTED"})
-  void thePlanOfBothPartitionsKeepsTheProducerRunning(Fact outcome) {
+  void thePlanOfBothPartitionsKeepsTheProducerRunning(String outcome) {
     Plan plan =
         Planner.of(
             List.of(
                 Planner.resultOf(open("foo-0", joined(), 7, 8)),
-                Planner.resultOf(open("bar-0", joined().with(outcome, true), 7))));
+                Planner.resultOf(open("bar-0", joined().with(FACTS.get(outcome)), 7))));
     assertEquals(
         ONLY_8_IS_STOPPED,
         inFoo(plan.actions()).stream().filter(each -> each.contains("producer")).toList());
   }
 
   private static FindingDetail joined() {
-    return FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT, Fact.JOINS_LATER_TRANSACTION);
+    return FindingDetail.of(
+        it -> {
+          it.open.wasOutcomeSought = true;
+          it.open.joinsLaterTransaction = true;
+        });
   }
 
   private static List<String> beside(Action other, Note step, long... producerIds) {

@@ -51,7 +51,7 @@ class ReplicaStatesTest {
   void aMarkerThatWasReplacedOnAllLeavesNoneCorrectIfKeysRepairTheRest() {
     FindingBuilder replaced =
         finding(MARKER_LOST_ON_ALL_REPLICAS, null)
-            .detail(FindingDetail.of(FindingDetail.Fact.REPLACED_BY_COMMIT));
+            .detail(FindingDetail.of(it -> it.marker.replacedBy = Lack.COMMIT));
     assertStates(
         "IN_DOUBT WRONG IN_DOUBT", new StatedPartition(replaced, finding(LOST_TOMBSTONE, "k2")));
   }
@@ -81,7 +81,7 @@ class ReplicaStatesTest {
     assertStates("CORRECT WRONG", new StatedPartition(loss).logs("0-10 0-20"));
     assertStates(
         "BEHIND WRONG",
-        new StatedPartition(loss.detail(FindingDetail.of(FindingDetail.Fact.BLOCKS_FOLLOWER)))
+        new StatedPartition(loss.detail(FindingDetail.of(it -> it.files.blocksFollower = true)))
             .logs("0-10 0-20"));
     assertStates(
         "CORRECT DIVERGED_TAIL",

@@ -18,7 +18,6 @@ import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KeyListDigest;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -160,11 +159,7 @@ record LossJson(
     Loss loss = new Loss(PlacedFinding.of(report.partition(), findings, assessment));
     // If its keys are counted with another lost COMMIT, their number is unknown, and not 0.
     Optional<LossDetail.Keys> keys =
-        keysOf(group)
-            .filter(
-                all ->
-                    all.count() > 0
-                        || !first.detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS));
+        keysOf(group).filter(all -> all.count() > 0 || !first.detail().marker().doKeysFitOthers());
     String lasting = Aliases.lasting(group);
     return new LossJson(
         report.partition(),

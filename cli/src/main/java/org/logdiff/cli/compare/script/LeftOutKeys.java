@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.KeyFact;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -70,7 +70,7 @@ final class LeftOutKeys {
     if (!partition.mayBeWritten()) {
       return "a framework's topic is rebuilt, and not written";
     }
-    return finding.detail().has(FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
+    return finding.detail().key() == KeyFact.IN_UNDECIDED_TRANSACTION
         ? "an open transaction has written a later record, which a tombstone would delete"
         : "the evidence does not rule out a good value, which a tombstone would delete";
   }

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -232,8 +231,7 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** Whether the replica hides only records that the others have compacted away. */
   public boolean hidesOnlyObsoleteRecords() {
-    return all()
-        .allMatch(each -> each.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS));
+    return all().allMatch(each -> each.detail().marker().hidesOnlyObsoleteRecords());
   }
 
   public Present present() {

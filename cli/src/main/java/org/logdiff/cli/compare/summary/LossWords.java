@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -334,9 +333,7 @@ public final class LossWords {
               + records()
               + ".");
     }
-    boolean fitOthers =
-        isOne()
-            && loss.first().finding().detail().has(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS);
+    boolean fitOthers = isOne() && loss.first().finding().detail().marker().doKeysFitOthers();
     return Optional.of(
         "This affects "
             + keyWords

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.words.Times;
@@ -30,7 +29,7 @@ final class MoreEvidence {
         losses.stream()
             .filter(placed -> !placed.assessment().isFetched())
             .map(PlacedFinding::finding)
-            .filter(finding -> finding.detail().has(FindingDetail.Fact.COORDINATOR_LOG_NOT_GIVEN))
+            .filter(finding -> finding.detail().marker().needsCoordinatorLog())
             .toList();
     boolean isKindOpen =
         unnamed.stream()

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
@@ -38,15 +39,16 @@ public final class Causes {
 
   private static final int MOST_WARNINGS = 3;
 
-  private static final List<Map.Entry<Fact, String>> ASSUMPTIONS_OF_CORRECT =
+  private static final List<Map.Entry<Assumption, String>> ASSUMPTIONS_OF_CORRECT =
       List.of(
           Map.entry(
-              Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
-          Map.entry(Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, "no election lost a marker"),
-          Map.entry(Fact.ASSUMES_CLOCKS_AGREE, ClockSkew.ASSUMED),
-          Map.entry(Fact.ASSUMES_CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
+              Assumption.NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
+          Map.entry(Assumption.NO_MARKER_LOST_ON_ALL, "no election lost a marker"),
+          Map.entry(Assumption.CLOCKS_AGREE, ClockSkew.ASSUMED),
+          Map.entry(Assumption.CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
           Map.entry(
-              Fact.RETENTION_WAS_STATED, "delete.retention.ms was never lower than --config says"));
+              Assumption.STATED_RETENTION,
+              "delete.retention.ms was never lower than --config says"));
 
   private final List<PlacedFinding> findings;
   private final List<CauseParagraph> causes = new ArrayList<>();
@@ -538,7 +540,7 @@ public final class Causes {
   /** Assumptions about the same partitions share a clause. */
   private Optional<String> assumptionsOfCorrect() {
     Map<List<String>, String> byPartitions = new LinkedHashMap<>();
-    for (Map.Entry<Fact, String> assumption : ASSUMPTIONS_OF_CORRECT) {
+    for (Map.Entry<Assumption, String> assumption : ASSUMPTIONS_OF_CORRECT) {
       byPartitions.merge(
           partitionsAssuming(assumption.getKey()),
           assumption.getValue(),
@@ -551,12 +553,12 @@ public final class Causes {
   }
 
   /** Those in which replicas are called correct under the assumption. */
-  private List<String> partitionsAssuming(Fact fact) {
+  private List<String> partitionsAssuming(Assumption assumption) {
     return PlacedFinding.partitions(
         causes.stream()
             .filter(Causes::isGrave)
             .flatMap(cause -> cause.findings().stream())
-            .filter(placed -> placed.finding().detail().has(fact))
+            .filter(placed -> placed.finding().detail().assumes(assumption))
             .filter(
                 placed -> placed.assessment() != null && !placed.assessment().correct().isEmpty())
             .toList());
@@ -648,7 +650,7 @@ public final class Causes {
     return PlacedFinding.partitions(
         causes.stream()
             .flatMap(cause -> cause.findings().stream())
-            .filter(placed -> placed.finding().detail().has(Fact.NO_CAUSE_FITS))
+            .filter(placed -> placed.finding().detail().blame() == Blame.NO_CAUSE_FITS)
             .toList());
   }
 

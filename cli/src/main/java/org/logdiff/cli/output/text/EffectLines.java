@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.KeyFact;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -83,7 +83,7 @@ public final class EffectLines {
 
   /** Whether it is a later value of the key, in a transaction that may still commit. */
   private static boolean isWrittenSince(Finding finding, Effect.Seen seen) {
-    return finding.detail().has(FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
+    return finding.detail().key() == KeyFact.IN_UNDECIDED_TRANSACTION
         && finding.fault().records().stream().noneMatch(deleted -> deleted.contains(seen.offset()));
   }
 }

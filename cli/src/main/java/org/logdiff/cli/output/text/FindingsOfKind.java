@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Consequence;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -57,7 +57,9 @@ final class FindingsOfKind implements CauseParagraph {
     this.findings =
         findings.stream()
             .sorted(
-                GRAVEST_FIRST.thenComparing(each -> each.finding().detail().has(Fact.SENT_AGAIN)))
+                GRAVEST_FIRST.thenComparing(
+                    each ->
+                        each.finding().detail().divergence().is(DivergenceFacts.Type.SENT_AGAIN)))
             .toList();
     first = this.findings.get(0).finding();
   }

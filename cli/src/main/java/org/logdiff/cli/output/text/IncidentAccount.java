@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.DifferingValues;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -56,7 +56,8 @@ public final class IncidentAccount {
                         && DifferingValues.count(each.getKey()) > 0
                         && each.getValue().stream()
                             .noneMatch(
-                                placed -> placed.finding().detail().has(Fact.NO_CAUSE_FITS)));
+                                placed ->
+                                    placed.finding().detail().blame() == Blame.NO_CAUSE_FITS));
     boolean isLarge =
         taken.size() >= SEVERAL_PARTITIONS
             && taken.values().stream().mapToLong(PlacedFinding::count).sum() > SEVERAL_PARTITIONS;

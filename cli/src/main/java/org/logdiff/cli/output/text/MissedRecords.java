@@ -15,8 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -473,11 +472,12 @@ final class MissedRecords implements CauseParagraph {
               ? "It compacted their markers away, and replayed those segments after a crash."
               : "Either it missed their markers, or it compacted the markers away and replayed those segments after a crash.";
     }
-    if (findings.stream().anyMatch(placed -> placed.finding().detail().has(Fact.NO_CAUSE_FITS))) {
+    if (findings.stream()
+        .anyMatch(placed -> placed.finding().detail().blame() == Blame.NO_CAUSE_FITS)) {
       return "The state file shows no outage that explains this, so no known cause fits all the evidence.";
     }
     if (findings.stream()
-        .allMatch(placed -> placed.finding().detail().has(Fact.MAY_BE_LOST_WITHOUT_LEADER))) {
+        .allMatch(placed -> placed.finding().detail().marker().mayBeLostWithoutLeader())) {
       return "Either another replica compacted %s away during an outage, or all replicas lost %s while the partition had no leader (KAFKA-20734, or a power failure)."
           .formatted(theRecords(), findings.size() > 1 ? "them" : "it");
     }
@@ -504,8 +504,7 @@ final class MissedRecords implements CauseParagraph {
             + broker
             + " was out of the ISR"
             + outages.map(times -> " " + times).orElse("");
-    return findings.stream()
-            .anyMatch(placed -> placed.finding().detail().has(FindingDetail.Fact.MAY_BE_COPIED))
+    return findings.stream().anyMatch(placed -> placed.finding().detail().outage().mayBeCopied())
         ? (isOnlyProbable ? "If so, either the leader" : "Either the leader")
             + missed
             + ", or "

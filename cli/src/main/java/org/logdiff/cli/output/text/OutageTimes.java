@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.OutageFacts;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -65,15 +65,11 @@ public final class OutageTimes {
     if (spans.isEmpty()) {
       return Optional.empty();
     }
-    boolean mayBeOther =
-        findings.stream().anyMatch(each -> each.detail().has(Fact.MAY_BE_OTHER_OUTAGE));
+    boolean mayBeOther = findings.stream().anyMatch(each -> each.detail().outage().mayBeOther());
     String otherTime =
         findings.stream()
                 .map(Finding::detail)
-                .allMatch(
-                    each ->
-                        !each.has(Fact.MAY_BE_OTHER_OUTAGE)
-                            || each.has(Fact.OTHER_OUTAGES_ARE_SHORT))
+                .allMatch(each -> each.outage().other() != OutageFacts.Other.ANY)
             ? "in a brief outage if delete.retention.ms was that low"
             : "at another time";
     List<Span> causes = spans.stream().filter(Span::isCause).toList();
@@ -109,10 +105,9 @@ public final class OutageTimes {
             each ->
                 new Span(
                     each.fromMs(),
-                    finding.detail().has(Fact.OUTAGE_MAY_BEGIN_EARLIER)
-                        && each.equals(outages.get(0)),
+                    finding.detail().outage().mayBeginEarlier() && each.equals(outages.get(0)),
                     Objects.requireNonNullElse(each.untilMs(), Long.MAX_VALUE),
-                    finding.detail().has(Fact.OUTAGE_MAY_END_LATER)
+                    finding.detail().outage().mayEndLater()
                         && each.equals(outages.get(outages.size() - 1)),
                     each.untilMs() == null || LossDetail.hasOnlyOneOutage(finding)))
         .toList();

@@ -3,7 +3,6 @@ package org.logdiff.cli.output.text;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -97,7 +96,7 @@ public enum Symptom {
     if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
       return KEYS_BACK;
     }
-    if (finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)) {
+    if (finding.detail().marker().hidesOnlyObsoleteRecords()) {
       return NONE_SEEN;
     }
     Symptom gravest =
@@ -110,10 +109,10 @@ public enum Symptom {
     }
     if (gravest == COMMITTED_HIDDEN
         && finding.replica() == null
-        && finding.detail().has(FindingDetail.Fact.TRANSACTION_IS_GONE)) {
+        && finding.detail().marker().isTransactionGone()) {
       return COMMITTED_HIDDEN_EARLIER;
     }
-    return gravest == ABORTED_READ && finding.detail().has(FindingDetail.Fact.ENDS_BELOW_LOG_START)
+    return gravest == ABORTED_READ && finding.detail().marker().endsBelowLogStart()
         ? ABORTED_READ_EARLIER
         : gravest;
   }

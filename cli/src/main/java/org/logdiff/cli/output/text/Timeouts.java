@@ -64,7 +64,7 @@ public final class Timeouts {
 
   private static boolean isCoordinatorBlocked(FindingDetail detail) {
     return detail.waitsForCoordinator()
-        || (detail.timeout() != null && detail.has(FindingDetail.Fact.COORDINATOR_MAY_BE_DOWN));
+        || (detail.timeout() != null && detail.open().mayCoordinatorBeDown());
   }
 
   private static String abort(Collection<Timeout> timeouts, boolean mayBeMore) {

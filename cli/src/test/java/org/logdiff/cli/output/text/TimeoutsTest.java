@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -15,12 +14,13 @@ import org.logdiff.analysis.report.FindingKind;
 class TimeoutsTest {
   @Test
   void theHeadlineWarnsOfTheCommitUnlessTheOlderRecordsWereCommitted() {
-    FindingDetail joined = FindingDetail.of(Fact.JOINS_LATER_TRANSACTION);
+    FindingDetail joined = FindingDetail.of(it -> it.open.joinsLaterTransaction = true);
     assertTrue(
         headline(joined)
             .endsWith(
                 "discards 3 records. A commit exposes any older open records, even aborted ones."));
-    assertTrue(headline(joined.with(Fact.COMMITTED, true)).endsWith("discards 3 records."));
+    assertTrue(
+        headline(joined.with(it -> it.open.isCommitted = true)).endsWith("discards 3 records."));
     assertTrue(headline(FindingDetail.NONE).endsWith("discards 3 records."));
   }
 
@@ -30,7 +30,7 @@ class TimeoutsTest {
     for (FindingDetail blocked :
         List.of(
             FindingDetail.NONE.withShortIsrs(List.of(isr)),
-            FindingDetail.of(Fact.COORDINATOR_MAY_BE_DOWN))) {
+            FindingDetail.of(it -> it.open.mayCoordinatorBeDown = true))) {
       assertTrue(
           headline(blocked).endsWith("can neither commit nor abort until its brokers are back."));
     }
@@ -58,7 +58,7 @@ class TimeoutsTest {
     List<Finding> findings =
         List.of(
             finding(FindingDetail.NONE.withTimeout(new FindingDetail.Timeout(7, 60_000, 3, false))),
-            finding(FindingDetail.of(Fact.MAY_BEGIN_EARLIER)));
+            finding(FindingDetail.of(it -> it.open.mayBeginEarlier = true)));
     assertTrue(
         Timeouts.ofFindings(PlacedFinding.of("foo-0", findings, null))
             .endsWith(

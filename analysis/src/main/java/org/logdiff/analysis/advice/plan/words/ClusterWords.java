@@ -31,7 +31,6 @@ import org.logdiff.analysis.advice.plan.Nodes;
 import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
@@ -230,7 +229,7 @@ record ClusterWords(Subject subject) {
   }
 
   private static boolean isFoundForPlan(Finding finding) {
-    return finding.detail().has(FindingDetail.Fact.FOUND_FOR_PLAN);
+    return finding.detail().files().isFoundForPlan();
   }
 
   private String alsoAtStake(List<Finding> findings) {

@@ -2,8 +2,8 @@ package org.logdiff.analysis.advice.plan.words;
 
 import java.util.List;
 import org.logdiff.analysis.advice.plan.Provision;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.Lack;
 
 /** The words for the steps about a marker that a change of leader costs all replicas. */
 record LostOnAllWords(Subject subject) {
@@ -40,7 +40,7 @@ record LostOnAllWords(Subject subject) {
     boolean hasOrdinaryTopic =
         subject.targets(Provision.CORRECT_COMMITTED_OFFSETS).size() < subject.targets().size();
     String task =
-        (isAny(Fact.REPLACED_BY_COMMIT) || isAny(Fact.REPLACED_BY_ABORT)
+        (isAnyReplacedBy(Lack.COMMIT) || isAnyReplacedBy(Lack.ABORT)
                 ? (subject.findings().stream()
                         .anyMatch(each -> KindTable.of(each).lack().isKnownMarker())
                     ? "correct the saved records of "
@@ -59,18 +59,18 @@ record LostOnAllWords(Subject subject) {
         .sayIf(
             hasOrdinaryTopic
                 && subject.findings().stream()
-                    .anyMatch(each -> each.detail().has(Fact.BEGINS_BELOW_LOG_START)),
+                    .anyMatch(each -> each.detail().marker().beginsBelowLogStart()),
             "Records below the log start offset have expired or were deleted on purpose. They matter only to consumers that read that part of the log earlier, so write nothing for them unless those consumers need it. The earlier values of their keys are deleted too, so take those from the application. Write a tombstone only if the application confirms that the key should not exist.")
         .sayIf(
-            hasOrdinaryTopic && isAny(Fact.REPLACED_BY_COMMIT),
+            hasOrdinaryTopic && isAnyReplacedBy(Lack.COMMIT),
             "Consumers may have read the saved records that were aborted. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, restore the earlier values with the command beside the save, and write a tombstone for each key that should not exist.")
         .sayIf(
-            hasOrdinaryTopic && isAny(Fact.REPLACED_BY_ABORT),
+            hasOrdinaryTopic && isAnyReplacedBy(Lack.ABORT),
             "No read_committed consumer gets the saved records that were committed. Produce them again with the command beside the save, which skips each key that has a newer value.")
         .sayIf(
             hasOrdinaryTopic
                 && subject.findings().stream()
-                    .anyMatch(each -> each.detail().has(Fact.TRANSACTION_IS_GONE)),
+                    .anyMatch(each -> each.detail().marker().isTransactionGone()),
             "Where the records are gone, the files do not show an earlier repair, and the finding has a new fingerprint. If the marker was written by hand, or the records were already sent again, send nothing. Otherwise only the application, tiered storage or an earlier copy has them. logdiff txns --transactional-id lists the transaction's records in its other partitions. Send no key again that has a newer value.")
         .sayIf(
             subject.has(Provision.CORRECT_COMMITTED_OFFSETS),
@@ -81,9 +81,12 @@ record LostOnAllWords(Subject subject) {
   }
 
   /** Of the transactions that still have records. */
-  private boolean isAny(Fact fact) {
+  private boolean isAnyReplacedBy(Lack marker) {
     return subject.findings().stream()
-        .anyMatch(each -> each.detail().has(fact) && !each.detail().has(Fact.TRANSACTION_IS_GONE));
+        .anyMatch(
+            each ->
+                each.detail().marker().replacedBy() == marker
+                    && !each.detail().marker().isTransactionGone());
   }
 
   Advice startLeadersFirst() {

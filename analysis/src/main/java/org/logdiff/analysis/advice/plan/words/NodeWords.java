@@ -5,7 +5,6 @@ import static org.logdiff.analysis.advice.plan.Operation.Type.WAIT_UNTIL_OBSERVE
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Words;
 
@@ -34,8 +33,7 @@ record NodeWords(Subject subject) {
   Advice restoreMetaProperties() {
     boolean areOfSeveralNodes =
         subject.findings().stream()
-            .anyMatch(
-                finding -> finding.detail().has(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES));
+            .anyMatch(finding -> finding.detail().files().areOfSeveralNodes());
     return subject
         .stopped(
             areOfSeveralNodes

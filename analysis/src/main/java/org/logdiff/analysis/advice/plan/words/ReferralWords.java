@@ -1,7 +1,5 @@
 package org.logdiff.analysis.advice.plan.words;
 
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
-
 /** The words for faults whose repair is left to the plan of another command. */
 record ReferralWords(Subject subject) {
   private static final String ABOUT_START =
@@ -9,7 +7,7 @@ record ReferralWords(Subject subject) {
 
   Advice advice() {
     String broker = subject.broker();
-    if (!areAll(Fact.OUTSIDE_QUESTION)) {
+    if (!subject.findings().stream().allMatch(each -> each.detail().files().isOutsideQuestion())) {
       return new AdviceBuilder("Run logdiff start on " + broker + ", and follow its plan")
           .say(ABOUT_START)
           .build();
@@ -23,9 +21,5 @@ record ReferralWords(Subject subject) {
         .say(
             "Some findings are about directories of partitions that you did not select. That run prints their steps.")
         .build();
-  }
-
-  private boolean areAll(Fact fact) {
-    return subject.findings().stream().allMatch(each -> each.detail().has(fact));
   }
 }

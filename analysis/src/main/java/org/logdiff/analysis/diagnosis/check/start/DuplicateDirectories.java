@@ -40,10 +40,11 @@ public record DuplicateDirectories(List<PartitionCopy> copies, boolean areOfSeve
 
   /** Adds the facts on which the plan depends. */
   public FindingDetail addedTo(FindingDetail detail) {
-    return detail
-        .with(FindingDetail.Fact.LOG_DIRS_OF_SEVERAL_NODES, areOfSeveralNodes)
-        .with(
-            FindingDetail.Fact.FIRST_WAS_USED_LAST,
-            !areOfSeveralNodes && PartitionCopy.usedLast(copies).isPresent());
+    return detail.with(
+        it -> {
+          it.files.areOfSeveralNodes = areOfSeveralNodes;
+          it.files.wasFirstUsedLast =
+              !areOfSeveralNodes && PartitionCopy.usedLast(copies).isPresent();
+        });
   }
 }

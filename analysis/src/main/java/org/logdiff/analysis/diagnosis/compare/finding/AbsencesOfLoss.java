@@ -17,6 +17,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.OutageFacts;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.Outages;
@@ -135,23 +136,18 @@ public final class AbsencesOfLoss {
             && finding.fault().event() == LifeEvent.AWAY
             && !absences.isEmpty()
             && absences.get(0).isMadeAnew();
-    FindingDetail detail =
-        finding
-            .detail()
-            .with(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE, mayBeOther)
-            .with(FindingDetail.Fact.OTHER_OUTAGES_ARE_SHORT, mayBeOther && !mayBeOtherLong)
-            .with(
-                FindingDetail.Fact.OUTAGE_MAY_BEGIN_EARLIER,
-                !inOrder.isEmpty() && inOrder.get(0).isLeftBefore())
-            .with(
-                FindingDetail.Fact.OUTAGE_MAY_END_LATER,
-                !inOrder.isEmpty() && inOrder.get(inOrder.size() - 1).isBackLater())
-            .with(
-                FindingDetail.Fact.MAY_BE_COPIED,
-                r >= 0
-                    && (absences.isEmpty()
-                        || absences.stream().skip(1).anyMatch(ClusterWord.Absence::isMadeAnew)
-                        || !copies.isEmpty()));
+    OutageFacts outage =
+        new OutageFacts(
+            !mayBeOther
+                ? OutageFacts.Other.NONE
+                : mayBeOtherLong ? OutageFacts.Other.ANY : OutageFacts.Other.ONLY_SHORT,
+            !inOrder.isEmpty() && inOrder.get(0).isLeftBefore(),
+            !inOrder.isEmpty() && inOrder.get(inOrder.size() - 1).isBackLater(),
+            r >= 0
+                && (absences.isEmpty()
+                    || absences.stream().skip(1).anyMatch(ClusterWord.Absence::isMadeAnew)
+                    || !copies.isEmpty()));
+    FindingDetail detail = finding.detail().with(it -> it.outage = outage);
     if (!finding.timeline().isEmpty()) {
       detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.Lineage;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -119,9 +120,7 @@ record AlteredRecords(PartitionContext context) {
                 .map(any -> "the replicas that agree have not copied the damage from each other")
                 .stream()
                 .toList())
-        .detail(
-            FindingDetail.of(
-                FindingDetail.Fact.SURVIVES_TRUNCATION, FindingDetail.Fact.RECORD_IS_ALTERED))
+        .detail(FindingDetail.of(DivergenceFacts.Type.ALTERED_RECORD))
         .reasoning(
             List.of(
                 new Step(

@@ -104,9 +104,11 @@ final class DamageFindings {
                         isTorn)))
         .among(null, blocking.stream().toList())
         .detail(
-            FindingDetail.NONE
-                .with(FindingDetail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
-                .with(FindingDetail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
+            FindingDetail.of(
+                it -> {
+                  it.files.doSegmentsOverlap = overlap.isPresent();
+                  it.files.blocksFollower = blocking.isPresent();
+                }))
         .reasoning(steps)
         .effects(
             List.of(

@@ -3,7 +3,8 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
+import org.logdiff.analysis.diagnosis.assess.KeyFact;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OffsetShortage;
@@ -84,12 +85,15 @@ final class DisputedValues {
                 .toPicture())
         .build()
         .withDetail(
-            FindingDetail.NONE
-                .with(FindingDetail.Fact.NO_CAUSE_FITS, noCauseFits(dispute))
-                .with(FindingDetail.Fact.TOO_FEW_OFFSETS, count != null)
-                .with(
-                    FindingDetail.Fact.PROBABLY_NOT_DELETED,
-                    count != null && count.isProbablyNotDeleted()));
+            it -> {
+              it.blame = noCauseFits(dispute) ? Blame.NO_CAUSE_FITS : Blame.MOST_LIKELY_CAUSE;
+              if (count != null) {
+                it.key =
+                    count.isProbablyNotDeleted()
+                        ? KeyFact.PROBABLY_NOT_DELETED
+                        : KeyFact.TOO_FEW_OFFSETS;
+              }
+            });
   }
 
   private static String inWords(OffsetShortage shortage) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.Election;
 import org.logdiff.analysis.diagnosis.assess.ElectionForecast;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
@@ -182,7 +183,7 @@ public record ElectionFindings(
                     Confidence.DERIVED,
                     "such a replica has all committed records, so only producers with acks=1 got an acknowledgement for these",
                     "5.4")))
-        .detail(FindingDetail.of(FindingDetail.Fact.AWAITS_ELECTION))
+        .detail(FindingDetail.of(DivergenceFacts.Type.AWAITS_ELECTION))
         .build();
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.KeyFact;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.TombstonePlace;
@@ -299,9 +300,9 @@ public final class KeyFindings {
   }
 
   private static FindingDetail detail(KeyEvaluation key, KeyJudgement judgement) {
-    return FindingDetail.NONE.with(
-        FindingDetail.Fact.KEY_IN_UNDECIDED_TRANSACTION,
-        hasUndecidedValueAbove(key, judgement.offset()));
+    return hasUndecidedValueAbove(key, judgement.offset())
+        ? FindingDetail.of(it -> it.key = KeyFact.IN_UNDECIDED_TRANSACTION)
+        : FindingDetail.NONE;
   }
 
   /** Once its transaction turns out committed, such a value is the key's good one. */

@@ -1,7 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
@@ -46,8 +46,7 @@ final class LeaderChangeAssumptions {
   Finding addedTo(Finding finding) {
     return isNeeded && finding.replica() != null && KindTable.of(finding).isLoss()
         ? finding
-            .withDetail(
-                finding.detail().with(FindingDetail.Fact.ASSUMES_NO_MARKER_LOST_ON_ALL, true))
+            .withDetail(finding.detail().assuming(Assumption.NO_MARKER_LOST_ON_ALL))
             .withAssumption(NO_MARKER_WAS_LOST)
         : finding;
   }

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.LostEnd;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.evidence.config.ConfigKey;
@@ -29,10 +30,7 @@ public record LostCommittedEnds(
     Set<String> told = new HashSet<>();
     return findings.stream()
         .map(each -> each.kind() == FindingKind.TORN_TAIL ? marked(each) : each)
-        .filter(
-            each ->
-                !each.detail().has(FindingDetail.Fact.LOST_COMMITTED_END)
-                    || told.add(each.summary()))
+        .filter(each -> each.detail().lostEnd() == LostEnd.NONE || told.add(each.summary()))
         .toList();
   }
 
@@ -62,7 +60,7 @@ public record LostCommittedEnds(
         || !(isLostOnAll || mayBeElected(replica))) {
       return torn;
     }
-    FindingDetail detail = torn.detail().with(FindingDetail.Fact.LOST_COMMITTED_END, true);
+    FindingDetail detail = torn.detail().with(it -> it.lostEnd = LostEnd.ON_ITS_REPLICA);
     if (copying == Copying.MAY_EXPLAIN) {
       return torn.toBuilder()
           .summary(
@@ -90,6 +88,6 @@ public record LostCommittedEnds(
                     + "; "
                     + own
                 : own)
-        .withDetail(detail.with(FindingDetail.Fact.END_LOST_ON_ALL, isLostOnAll));
+        .withDetail(isLostOnAll ? detail.with(it -> it.lostEnd = LostEnd.ON_ALL_REPLICAS) : detail);
   }
 }

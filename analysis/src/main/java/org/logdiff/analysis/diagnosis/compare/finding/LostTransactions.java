@@ -47,7 +47,7 @@ public final class LostTransactions {
   static FindingDetail withoutRecords(LossDetail loss, Collection<Difference> some, int count) {
     LossDetail.Keys keys =
         LossDetail.Keys.of(some.stream().map(each -> each.key().history.key()), true);
-    return FindingDetail.of(FindingDetail.Fact.TRANSACTION_IS_GONE)
+    return FindingDetail.of(it -> it.marker.isTransactionGone = true)
         .with(
             loss.with(
                 count <= some.size()
@@ -129,6 +129,6 @@ public final class LostTransactions {
     return finding
         .detail()
         .with(unreadData(finding).map(keys::get).map(loss::with).orElse(loss))
-        .with(FindingDetail.Fact.COORDINATOR_LOG_NOT_GIVEN, coordinator.mayBeElsewhere(producerId));
+        .with(it -> it.marker.needsCoordinatorLog |= coordinator.mayBeElsewhere(producerId));
   }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -207,11 +207,18 @@ public final class MarkerFindings {
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
-            detail
-                .with(Fact.MISSING_UNDER_EVERY_CAUSE, PartitionTransactions.isProven(loss))
-                .with(Fact.MAY_BE_LOST_WITHOUT_LEADER, mayBeLostWithoutLeader(part))
-                .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
-                .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))
+            detail.with(
+                it -> {
+                  it.blame =
+                      PartitionTransactions.isProven(loss)
+                          ? Blame.EVERY_CAUSE
+                          : Blame.MOST_LIKELY_CAUSE;
+                  it.marker.mayBeLostWithoutLeader = mayBeLostWithoutLeader(part);
+                  it.marker.replacedBy =
+                      Lack.ofMarker(
+                          isReplacedOnAll(part, ProducerEvent.Kind.COMMIT),
+                          isReplacedOnAll(part, ProducerEvent.Kind.ABORT));
+                }))
         .build();
   }
 
@@ -236,14 +243,21 @@ public final class MarkerFindings {
                 .decidedAt(decidedMs)
                 .with(effects.removedValues(part, replica)))
         .with(
-            Fact.OUTCOME_IS_ONLY_LIKELY,
-            isCommit(kind).isPresent()
-                && part.outcome() == Outcomes.Outcome.UNPROVEN
-                && decisions.of(part).filter(each -> !each.isProvenByOlderRecord()).isPresent())
-        .with(Fact.SERVED_AS_COMMITTED, own == ProducerEvent.Kind.COMMIT)
-        .with(Fact.SERVED_AS_ABORTED, own == ProducerEvent.Kind.ABORT)
-        .with(Fact.NEEDS_COMMIT, isNeeded && part.outcome() == Outcomes.Outcome.COMMITTED)
-        .with(Fact.NEEDS_ABORT, isNeeded && isAborted);
+            it -> {
+              it.marker.isOutcomeOnlyLikely =
+                  isCommit(kind).isPresent()
+                      && part.outcome() == Outcomes.Outcome.UNPROVEN
+                      && decisions
+                          .of(part)
+                          .filter(each -> !each.isProvenByOlderRecord())
+                          .isPresent();
+              it.marker.servedAs =
+                  Lack.ofMarker(own == ProducerEvent.Kind.COMMIT, own == ProducerEvent.Kind.ABORT);
+              if (isNeeded) {
+                it.marker.needed =
+                    Lack.ofMarker(part.outcome() == Outcomes.Outcome.COMMITTED, isAborted);
+              }
+            });
   }
 
   private boolean mayBeLostWithoutLeader(TransactionPart part) {

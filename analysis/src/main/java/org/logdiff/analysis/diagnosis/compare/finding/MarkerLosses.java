@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -146,7 +145,7 @@ final class MarkerLosses {
         && finding.replica() != null
         && finding.fault() != null
         && !finding.fault().records().isEmpty()
-        && !finding.detail().has(FindingDetail.Fact.OPEN_ON_ALL_REPLICAS);
+        && !finding.detail().open().isOnAllReplicas();
   }
 
   private Predicate<String> withAliases(LossOptions.Choice choice) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
 import org.logdiff.analysis.diagnosis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
@@ -67,8 +66,11 @@ record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas, OpenOnAl
     return finding.withDetail(
         finding
             .detail()
-            .with(Fact.OPEN_ON_ALL_REPLICAS, true)
-            .with(Fact.JOINS_LATER_TRANSACTION, hasLaterData || outlook.isJoined())
+            .with(
+                it -> {
+                  it.open.isOnAllReplicas = true;
+                  it.open.joinsLaterTransaction |= hasLaterData || outlook.isJoined();
+                })
             .withTimeout(outlook.timeout().orElse(null)));
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.LogStartFacts;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -195,15 +196,7 @@ public final class MissingBeginnings {
                     List.of(replica.name()),
                     null)))
         .doubtedIf(mayLackFiles, CopyDoubt.Reason.FIRST_SEGMENTS_LEFT_OUT)
-        .detail(
-            FindingDetail.NONE
-                .with(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING, gap.proof() == Proof.EXPIRED)
-                .with(
-                    FindingDetail.Fact.RETENTION_MAY_BE_RAISED,
-                    gap.proof() == Proof.WITHOUT_HISTORY)
-                .with(
-                    FindingDetail.Fact.REFUSES_DELETE_RECORDS,
-                    gap.retention().refusesDeleteRecords()))
+        .detail(FindingDetail.of(it -> it.logStart = factsOf(gap)))
         .exhibits(
             new Exhibits()
                 .batch(
@@ -232,5 +225,15 @@ public final class MissingBeginnings {
               + " settings do not explain this"
               + gap.earlier().map(settings -> ", but " + settings.inWords()).orElse("");
     };
+  }
+
+  private static LogStartFacts factsOf(Gap gap) {
+    return new LogStartFacts(
+        gap.proof() == Proof.EXPIRED
+            ? LogStartFacts.Retention.WAS_RAISED
+            : gap.proof() == Proof.WITHOUT_HISTORY
+                ? LogStartFacts.Retention.MAY_BE_RAISED
+                : LogStartFacts.Retention.OTHER,
+        gap.retention().refusesDeleteRecords());
   }
 }

@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -48,7 +48,7 @@ public final class ObservationCheck {
         .withSummary(
             finding.summary()
                 + "; but the ISRs in the state file allow no such loss, so no known cause fits all the evidence")
-        .withDetail(finding.detail().with(FindingDetail.Fact.NO_CAUSE_FITS, true));
+        .withDetail(finding.detail().with(it -> it.blame = Blame.NO_CAUSE_FITS));
   }
 
   /**

@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
@@ -68,7 +67,7 @@ final class ObsoleteRecords {
       return finding;
     }
     return finding
-        .withDetail(finding.detail().with(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS, true))
+        .withDetail(it -> it.marker.hidesOnlyObsoleteRecords = true)
         .withEffects(
             finding.effects().stream()
                 .map(each -> hidesData(each) ? harmless(each) : each)

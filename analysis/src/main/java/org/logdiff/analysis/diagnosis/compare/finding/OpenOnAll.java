@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -168,8 +167,7 @@ public record OpenOnAll(
                         : ClockSkew.WITHIN_MARGIN))
             .effects(effects(outlook.isStuck() ? "is stuck at " : "is held at ", offset))
             .exhibits(answer.exhibits())
-            .detail(
-                outlook.detail(false, true).with(FindingDetail.Fact.PASSED_BY_CLEANER, isPassed))
+            .detail(outlook.detail(false, true).with(it -> it.open.isPassedByCleaner = isPassed))
             .build());
   }
 

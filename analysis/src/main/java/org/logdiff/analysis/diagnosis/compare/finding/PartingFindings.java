@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.compare.evidence.Lineage;
@@ -70,7 +71,7 @@ public final class PartingFindings {
                     "it can rejoin the ISR with these records, because a follower compares only leader epochs, and it serves them as the leader",
                     null)))
         .event(LifeEvent.UNKNOWN)
-        .detail(FindingDetail.of(FindingDetail.Fact.IS_OTHER_PARTITIONS_LOG))
+        .detail(FindingDetail.of(DivergenceFacts.Type.OTHER_PARTITIONS_LOG))
         .build();
   }
 
@@ -87,7 +88,7 @@ public final class PartingFindings {
                 + " diverge at offset "
                 + parting.offset()
                 + new AlteredRecords(context).remarksAt(parting.offset()))
-        .detail(FindingDetail.of(FindingDetail.Fact.SURVIVES_TRUNCATION))
+        .detail(FindingDetail.of(DivergenceFacts.Type.BELOW_TRUNCATION))
         .reasoning(
             List.of(
                 seen(parting),
@@ -141,7 +142,7 @@ public final class PartingFindings {
               "%s has %s in an earlier leader epoch; the later leader has the same records there, so nothing is lost"
                   .formatted(holder.name(), offsets))
           .reasoning(steps)
-          .detail(FindingDetail.of(FindingDetail.Fact.SENT_AGAIN))
+          .detail(FindingDetail.of(DivergenceFacts.Type.SENT_AGAIN))
           .build();
     }
     boolean doControllersKnow =
@@ -159,9 +160,11 @@ public final class PartingFindings {
     Finding finding =
         builder(kind, parting, summary)
             .detail(
-                FindingDetail.NONE
-                    .with(FindingDetail.Fact.CONTROLLERS_KNOW, doControllersKnow)
-                    .with(FindingDetail.Fact.HAS_NO_LEADER_EPOCHS, keepsTail))
+                FindingDetail.of(
+                    it ->
+                        it.divergence =
+                            new DivergenceFacts(
+                                DivergenceFacts.Type.OTHER, doControllersKnow, keepsTail)))
             .reasoning(steps)
             .effects(
                 List.of(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.compare.evidence.Leadership;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
@@ -152,7 +153,7 @@ final class PastElections {
                         .formatted(leader, election.leaderEpoch()),
                     "5.4")))
         .exhibits(List.of(election.at().exhibit("the election")))
-        .detail(FindingDetail.of(FindingDetail.Fact.ELECTED_WITH_EMPTY_DISK))
+        .detail(FindingDetail.of(DivergenceFacts.Type.ELECTED_WITH_EMPTY_DISK))
         .build();
   }
 

@@ -2,7 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FactSource;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.report.Confidence;
@@ -26,7 +26,7 @@ final class RetentionAssumptions {
     return !restsOnStatement || finding.confidence() == Confidence.OBSERVED
         ? finding
         : finding
-            .withDetail(finding.detail().with(FindingDetail.Fact.RETENTION_WAS_STATED, true))
+            .withDetail(finding.detail().assuming(Assumption.STATED_RETENTION))
             .inferredFrom(
                 Stream.concat(finding.assumptions().stream(), Stream.of(ASSUMPTION)).toList());
   }

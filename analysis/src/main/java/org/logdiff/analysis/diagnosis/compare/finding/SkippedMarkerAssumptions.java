@@ -2,7 +2,8 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
@@ -26,7 +27,7 @@ record SkippedMarkerAssumptions(PartitionEvidence evidence) {
             .flatMap(
                 producerId -> evidence.transactions().ledger().partOf(producerId, offset).stream())
             .flatMap(part -> times.assumptionsFor(part, details.outages()));
-    boolean isOfValues = finding.key() != null || finding.detail().has(Fact.TRANSACTION_IS_GONE);
+    boolean isOfValues = finding.key() != null || finding.detail().marker().isTransactionGone();
     List<String> assumed =
         Stream.concat(
                 ofOwnMarker,
@@ -35,14 +36,12 @@ record SkippedMarkerAssumptions(PartitionEvidence evidence) {
     if (assumed.isEmpty() || hasThatCause(finding)) {
       return finding;
     }
+    FindingDetail detail = finding.detail().assuming(Assumption.CLOCKS_AGREE);
     return finding
         .withDetail(
-            finding
-                .detail()
-                .with(Fact.ASSUMES_CLOCKS_AGREE, true)
-                .with(
-                    Fact.ASSUMES_CRASH_LOSES_LITTLE,
-                    assumed.contains(LeaderlessTimes.CRASH_LOSES_LITTLE)))
+            assumed.contains(LeaderlessTimes.CRASH_LOSES_LITTLE)
+                ? detail.assuming(Assumption.CRASH_LOSES_LITTLE)
+                : detail)
         .inferredFrom(
             Stream.concat(finding.assumptions().stream(), assumed.stream()).distinct().toList());
   }

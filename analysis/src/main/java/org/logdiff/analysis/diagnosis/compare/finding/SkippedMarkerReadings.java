@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedMarkerWords;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -47,9 +47,8 @@ record SkippedMarkerReadings(PartitionEvidence evidence) {
     }
     readings.addAll(others);
     Finding withOthers = finding.withCauses(readings);
-    return mayBeRight
-        ? withOthers.withDetail(
-            finding.detail().without(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE))
+    return mayBeRight && finding.detail().blame() == Blame.EVERY_CAUSE
+        ? withOthers.withDetail(it -> it.blame = Blame.MOST_LIKELY_CAUSE)
         : withOthers;
   }
 

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.compare.evidence.Outages;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -57,7 +57,7 @@ final class TraceAssumptions {
           : finding;
     }
     return finding
-        .withDetail(finding.detail().with(FindingDetail.Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, true))
+        .withDetail(finding.detail().assuming(Assumption.NO_OUTAGE_OF_OTHERS))
         .withAssumption(
             Words.and(replicas.stream().map(context::name).toList())
                 + " had no outage: the files show none"

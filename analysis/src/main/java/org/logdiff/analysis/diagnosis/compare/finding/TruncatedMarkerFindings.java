@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -108,7 +109,9 @@ record TruncatedMarkerFindings(
         .exhibits(exhibits.toList())
         .causes(Boolean.FALSE.equals(loss.isCommit()) ? List.of() : readings(kind, others))
         .detail(
-            FindingDetail.NONE.with(FindingDetail.Fact.MISSING_UNDER_EVERY_CAUSE, loss.isProven()))
+            loss.isProven()
+                ? FindingDetail.of(it -> it.blame = Blame.EVERY_CAUSE)
+                : FindingDetail.NONE)
         .build();
   }
 

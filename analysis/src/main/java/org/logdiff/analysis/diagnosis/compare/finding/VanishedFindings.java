@@ -340,7 +340,7 @@ public final class VanishedFindings {
 
   private FindingDetail detail(LossDetail loss, List<Difference> keys) {
     return LostTransactions.withoutRecords(loss, keyCount == 0 ? List.of() : keys, keyCount)
-        .with(FindingDetail.Fact.KEYS_FIT_OTHER_TRANSACTIONS, hasRivals);
+        .with(it -> it.marker.doKeysFitOthers = hasRivals);
   }
 
   private String counted() {

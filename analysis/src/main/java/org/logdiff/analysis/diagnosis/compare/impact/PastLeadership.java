@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
@@ -103,11 +102,10 @@ final class PastLeadership {
                         && event.timestampMs() > wrongFromMs);
     // A replica that was copied may have its loss from a leader that has been repaired since.
     boolean isCopied =
-        finding.detail().has(FindingDetail.Fact.MAY_BE_COPIED)
+        finding.detail().outage().mayBeCopied()
             || (finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW);
     return lastLedMs > wrongFromMs
-            || (lastLedMs > Long.MIN_VALUE
-                && finding.detail().has(FindingDetail.Fact.MAY_BE_OTHER_OUTAGE))
+            || (lastLedMs > Long.MIN_VALUE && finding.detail().outage().mayBeOther())
             || isPastHidden
             || isCopied
         ? Leadership.MAY_HAVE_LED

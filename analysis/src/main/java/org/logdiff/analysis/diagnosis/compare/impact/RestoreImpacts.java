@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.evidence.words.Words;
@@ -161,8 +160,7 @@ final class RestoreImpacts {
         return seen.isCommitted() ? null : Fault.ABORTED_SERVED;
       }
       if (seen.kind() == Effect.Kind.DATA_HIDDEN && seen.isCommitted() != null) {
-        return seen.isCommitted()
-                && !finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
+        return seen.isCommitted() && !finding.detail().marker().hidesOnlyObsoleteRecords()
             ? Fault.COMMITTED_MISSING
             : null;
       }

@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.CitedFindings;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -241,7 +240,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         .filter(
             each ->
                 each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
-                    && !each.detail().has(Fact.LOST_IN_LEADER_CHANGE))
+                    && !each.detail().open().isLostInLeaderChange())
         .toList();
   }
 
@@ -373,7 +372,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             .filter(
                 finding ->
                     finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
-                        || finding.detail().has(Fact.LOST_IN_LEADER_CHANGE)
+                        || finding.detail().open().isLostInLeaderChange()
                         || (KindMeaning.of(finding) == KindMeaning.MISSED
                             && KindTable.of(finding).lack().isMarker()
                             && replica.name().equals(finding.replica())

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
@@ -109,7 +108,7 @@ record WrongRecords(
       case TOMBSTONE -> kind.isLoss() ? records : List.of();
       case COMMIT, ABORT, ANY_MARKER ->
           kind.meaning() == KindMeaning.MISSED
-                  && !finding.detail().has(FindingDetail.Fact.HIDES_ONLY_OBSOLETE_RECORDS)
+                  && !finding.detail().marker().hidesOnlyObsoleteRecords()
               ? records.stream().filter(data -> data.first() < replica.lastStableOffset()).toList()
               : List.of();
       case RECORDS -> finding.candidateOffsets();

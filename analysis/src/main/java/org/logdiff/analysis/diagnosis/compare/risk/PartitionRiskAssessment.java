@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
@@ -323,7 +322,7 @@ public final class PartitionRiskAssessment {
       if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
           || isLostAtStart(finding)
           || ((KindTable.lacksBeginning(finding)
-                  || finding.detail().has(FindingDetail.Fact.EXPIRED_BY_EARLIER_SETTING))
+                  || finding.detail().logStart().wasRetentionRaised())
               && !options.known().contains(finding.fingerprint()))
           || (KindMeaning.of(finding) == KindMeaning.AT_RISK && !isListed)) {
         findings.add(finding);

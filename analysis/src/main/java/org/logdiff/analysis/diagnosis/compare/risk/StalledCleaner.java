@@ -5,8 +5,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.diagnosis.assess.CleanerFacts;
+import org.logdiff.analysis.diagnosis.assess.CleanerFacts.Obstacle;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.DuePass;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.FirstDirty;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.SegmentTimes;
@@ -76,10 +77,18 @@ final class StalledCleaner {
             + base
             + (isPinned ? ", before the transaction that is open since offset " + stable : ""),
         steps,
-        FindingDetail.NONE
-            .with(Fact.CLEANER_WAITS_FOR_TRANSACTION, isPinned)
-            .with(Fact.CLEANER_MET_DAMAGE, obstacle.filter(UncleanableBatch::isDamaged).isPresent())
-            .with(Fact.CLEANER_MET_LARGE_BATCH, obstacle.filter(b -> !b.isDamaged()).isPresent()));
+        FindingDetail.of(
+            it ->
+                it.cleaner =
+                    new CleanerFacts(
+                        isPinned,
+                        obstacle
+                            .map(
+                                batch ->
+                                    batch.isDamaged()
+                                        ? Obstacle.DAMAGED_BATCH
+                                        : Obstacle.LARGE_BATCH)
+                            .orElse(Obstacle.NONE))));
   }
 
   private List<Step> traces(int r, DuePass due) {

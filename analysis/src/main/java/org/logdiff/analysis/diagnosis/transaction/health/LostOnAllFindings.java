@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
+import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
@@ -45,9 +45,10 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     List<Finding> findings = new ArrayList<>();
     for (LostOnAll loss : losses) {
       if (!loss.isOpen() && loss.isProven()) {
-        Fact replaced =
-            loss.nextMarker().isCommit() ? Fact.REPLACED_BY_COMMIT : Fact.REPLACED_BY_ABORT;
-        findings.add(finding(loss, loss.offsets().first(), FindingDetail.of(replaced)));
+        Lack next = loss.nextMarker().isCommit() ? Lack.COMMIT : Lack.ABORT;
+        findings.add(
+            finding(
+                loss, loss.offsets().first(), FindingDetail.of(it -> it.marker.replacedBy = next)));
       }
     }
     for (Outlook outlook : outlooks) {
@@ -129,11 +130,16 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
         .exhibits(exhibits.toList())
         .detail(
             detail
-                .with(Fact.TRANSACTION_IS_GONE, loss.isDataGone())
-                .with(Fact.BEGINS_BELOW_LOG_START, loss.offsets().first() < loss.logStartOffset())
-                .with(Fact.ENDS_BELOW_LOG_START, loss.isBelowLogStart())
-                .with(Fact.LACKS_COMMIT, Boolean.TRUE.equals(loss.isCommit()))
-                .with(Fact.LACKS_ABORT, Boolean.FALSE.equals(loss.isCommit()))
+                .with(
+                    it -> {
+                      it.marker.isTransactionGone = loss.isDataGone();
+                      it.marker.beginsBelowLogStart |=
+                          loss.offsets().first() < loss.logStartOffset();
+                      it.marker.endsBelowLogStart = loss.isBelowLogStart();
+                      if (loss.isCommit() != null) {
+                        it.marker.lackedByAll = loss.isCommit() ? Lack.COMMIT : Lack.ABORT;
+                      }
+                    })
                 .with(
                     LossDetail.NONE
                         .withTransactionalId(loss.transactionalId())

@@ -3,7 +3,7 @@ package org.logdiff.analysis.diagnosis.transaction.health;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Fact;
+import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.Testimony;
@@ -283,68 +283,92 @@ public record Outlook(
    */
   public FindingDetail detail(boolean doReplicasDiffer, boolean isOnAllReplicas) {
     FindingDetail known =
-        FindingDetail.of(Fact.OUTCOME_WAS_SOUGHT)
-            .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
-            .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
-            .with(Fact.BEGINS_BELOW_LOG_START, data.has(OpenData.Sign.BEGINS_BELOW_LOG_START))
-            .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
-            .with(Fact.COORDINATOR_MAY_BE_DOWN, mayCoordinatorBeDown())
-            .with(Fact.MAY_BEGIN_EARLIER, mayBeJoined || reason == Reason.BEGAN_EARLIER)
-            .with(Fact.METADATA_MAY_DECIDE, testimony.needsMetadata())
-            .with(Fact.OTHER_PARTITIONS_MAY_DECIDE, testimony.needsOtherPartitions())
+        FindingDetail.of(
+                it -> {
+                  it.open.wasOutcomeSought = true;
+                  it.open.state = state();
+                  it.open.isFromRunningBroker = data.has(OpenData.Sign.FETCHED);
+                  it.open.isCommitted =
+                      Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS;
+                  it.marker.beginsBelowLogStart = data.has(OpenData.Sign.BEGINS_BELOW_LOG_START);
+                  it.open.isMarkerPending = isMarkerPending;
+                  it.open.mayCoordinatorBeDown = mayCoordinatorBeDown();
+                  it.open.mayBeginEarlier = mayBeJoined || reason == Reason.BEGAN_EARLIER;
+                  it.open.needsMetadata = testimony.needsMetadata();
+                  it.open.needsOtherPartitions = testimony.needsOtherPartitions();
+                })
             .withTimeout(timeout().orElse(null))
             .withShortIsrs(shortIsrs);
-    FindingDetail stuck = known.with(Fact.ABANDONED, isAbandoned);
+    FindingDetail stuck = known.with(it -> it.open.isAbandoned = isAbandoned);
     return switch (reason) {
       case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR, EPOCH_EXHAUSTED ->
-          stuck
-              .with(Fact.OPEN_ON_ALL_REPLICAS, isOnAllReplicas)
-              .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null)
-              .with(Fact.HAS_NO_COORDINATOR, reason == Reason.NO_COORDINATOR)
-              .with(Fact.EPOCH_IS_EXHAUSTED, reason == Reason.EPOCH_EXHAUSTED)
-              .with(Fact.MAY_BE_COMMITTED, isForgottenOutcome())
-              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
+          stuck.with(
+              it -> {
+                it.open.isOnAllReplicas = isOnAllReplicas;
+                it.open.joinsLaterTransaction = abortsAtMs != null;
+                it.open.mayBeCommitted = isForgottenOutcome();
+                it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
+              });
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
-          stuck
-              .with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas)
-              .with(Fact.MAY_BE_COMMITTED, isCommitted == null && mayBeCommitted)
-              .with(
-                  Fact.JOINS_LATER_TRANSACTION,
-                  isJoined() && isOnAllReplicas && isCommitted != null);
+          stuck.with(
+              it -> {
+                it.open.wasMarkerWritten = !isOnAllReplicas;
+                it.open.mayBeCommitted = isCommitted == null && mayBeCommitted;
+                it.open.joinsLaterTransaction =
+                    isJoined() && isOnAllReplicas && isCommitted != null;
+              });
       case MARKER_LOST_ON_ALL_REPLICAS ->
-          stuck
-              .with(Fact.LOST_IN_LEADER_CHANGE, true)
-              .with(Fact.OPEN_ON_ALL_REPLICAS, !doReplicasDiffer)
-              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer)
-              .with(Fact.MAY_BE_COMMITTED, isCommitted == null)
-              .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null);
+          stuck.with(
+              it -> {
+                it.open.isLostInLeaderChange = true;
+                it.open.isOnAllReplicas = !doReplicasDiffer;
+                it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
+                it.open.mayBeCommitted = isCommitted == null;
+                it.open.joinsLaterTransaction = abortsAtMs != null;
+              });
       case BEGAN_EARLIER ->
-          known
-              .with(Fact.MAY_BE_COMMITTED, !seemsLate())
-              .with(Fact.JOINS_LATER_TRANSACTION, true)
-              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
+          known.with(
+              it -> {
+                it.open.mayBeCommitted = !seemsLate();
+                it.open.joinsLaterTransaction = true;
+                it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
+              });
       case MAY_BE_COMMITTED ->
-          stuck
-              .with(Fact.MAY_BE_COMMITTED, true)
-              .with(Fact.MARKER_MAY_BE_ELSEWHERE, !isOnAllReplicas);
+          stuck.with(
+              it -> {
+                it.open.mayBeCommitted = true;
+                it.open.mayHaveMarkerElsewhere = !isOnAllReplicas;
+              });
       case MARKER_LOST_EARLIER ->
-          stuck
-              .with(Fact.MAY_BE_COMMITTED, isCommitted == null)
-              .with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas)
-              .with(Fact.MARKER_MAY_BE_ELSEWHERE, !isOnAllReplicas);
-      case NO_TIMEOUT -> known.with(Fact.HAS_NO_TIMEOUT, true);
-      case COORDINATOR_LATE -> known.with(Fact.COORDINATOR_IS_LATE, true);
+          stuck.with(
+              it -> {
+                it.open.mayBeCommitted = isCommitted == null;
+                it.open.wasMarkerWritten = !isOnAllReplicas;
+                it.open.mayHaveMarkerElsewhere = !isOnAllReplicas;
+              });
+
       case REPLICAS_DIFFER, UNREADABLE, OUTDATED_SNAPSHOT ->
-          known.with(Fact.MARKER_MAY_BE_ELSEWHERE, true);
+          known.with(it -> it.open.mayHaveMarkerElsewhere = true);
       case ENDED_AFTER_COPY,
           TOO_OLD,
           COORDINATOR_OFFLINE,
           COORDINATOR_CHANGED,
           ENTRY_OLDER,
           NO_ENTRY ->
-          known.with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
-      case BELOW_MIN_ISR, MIN_ISR_UNKNOWN -> known.with(Fact.WAITS_FOR_ISR, true);
-      case RUNNING, ENDING -> known.with(Fact.MAY_BE_RUNNING, true);
+          known.with(it -> it.open.mayHaveMarkerElsewhere = doReplicasDiffer);
+      case NO_TIMEOUT, COORDINATOR_LATE, BELOW_MIN_ISR, MIN_ISR_UNKNOWN, RUNNING, ENDING -> known;
+    };
+  }
+
+  private OpenFacts.State state() {
+    return switch (reason) {
+      case RUNNING, ENDING -> OpenFacts.State.RUNNING;
+      case COORDINATOR_LATE -> OpenFacts.State.COORDINATOR_IS_LATE;
+      case BELOW_MIN_ISR, MIN_ISR_UNKNOWN -> OpenFacts.State.WAITS_FOR_ISR;
+      case NO_TIMEOUT -> OpenFacts.State.NO_TIMEOUT;
+      case NO_COORDINATOR -> OpenFacts.State.NO_COORDINATOR;
+      case EPOCH_EXHAUSTED -> OpenFacts.State.EPOCH_IS_EXHAUSTED;
+      default -> OpenFacts.State.OTHER;
     };
   }
 }

@@ -25,7 +25,6 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.transaction.model.ModelLog.Batch;
@@ -303,7 +302,7 @@ public final class MisjudgedTransactions {
   private static Stream<Long> openProducers(Target target) {
     return Stream.concat(
         target.findings().stream()
-            .filter(each -> each.detail().has(FindingDetail.Fact.OUTCOME_WAS_SOUGHT))
+            .filter(each -> each.detail().open().wasOutcomeSought())
             .map(Finding::producerId),
         target.assessment().facts().command().open().stream()
             .map(PartitionFacts.OpenTransaction::producerId));

@@ -27,7 +27,6 @@ import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -178,7 +177,7 @@ class VetoLawTest {
       return Stream.of("all lack a marker");
     }
     String blame = finding.replica() + " is wrong at " + finding.offset();
-    return finding.detail().has(FindingDetail.Fact.OUTCOME_IS_ONLY_LIKELY)
+    return finding.detail().marker().isOutcomeOnlyLikely()
         ? Stream.of(blame)
         : Stream.of(blame, blame + ": " + finding.kind().id());
   }

@@ -53,7 +53,7 @@ class SlimJsonTest {
   void theFieldsAndFactsOfEarlierReleasesAreAccepted() throws IOException {
     Finding finding = findingWith("'DATA_CAME_LATE','IS_RUNNING','ABANDONED'");
 
-    assertEquals(FindingDetail.of(FindingDetail.Fact.ABANDONED), finding.detail());
+    assertEquals(FindingDetail.of(it -> it.open.isAbandoned = true), finding.detail());
   }
 
   @Test

@@ -9,13 +9,14 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
+import org.logdiff.analysis.diagnosis.check.CheckMapping;
 import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
@@ -31,7 +32,6 @@ class StoredFormatTest {
       List.of(
           Confidence.class,
           Effect.Kind.class,
-          FindingDetail.Fact.class,
           FindingKind.class,
           Hazard.Cause.class,
           Invariant.class,
@@ -65,8 +65,41 @@ class StoredFormatTest {
     }
   }
 
-  private static Set<String> current() {
+  /** The facts that a finding with the given stored fact has after it was read and stored again. */
+  private static List<String> storedAgain(String fact) {
+    Stored.Finding finding =
+        new Stored.Finding(
+            "TORN_TAIL",
+            "f",
+            "OBSERVED",
+            null,
+            null,
+            List.of(),
+            null,
+            "s",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            null,
+            new Stored.Detail(null, List.of(fact), null, null, null, null));
+    Stored.Check check = new Stored.Check(Map.of("/d", List.of(finding)), Map.of(), List.of());
+    return CheckMapping.stored(CheckMapping.restored(check))
+        .logDirs()
+        .get("/d")
+        .get(0)
+        .detail()
+        .facts();
+  }
+
+  private static Set<String> current() throws IOException {
     Set<String> lines = new TreeSet<>();
+    for (String line : recorded()) {
+      if (line.startsWith("fact ")) {
+        lines.add("fact " + String.join(" ", storedAgain(line.substring("fact ".length()))));
+      }
+    }
     List.of(SlimManifest.class, Stored.Check.class, Stored.Start.class)
         .forEach(root -> addFields(root, lines));
     for (Class<? extends Enum<?>> type : ENUMS) {
