@@ -30,6 +30,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -53,6 +54,14 @@ class RiskTruthTest {
 
   private static PartitionRisk assess(
       Sample sample, String partition, GivenConfig config, int... brokers) throws IOException {
+    RiskReport report =
+        RiskAssessment.run(request(sample, partition, config, brokers), Progress.NONE);
+    assertEquals(List.of(), report.failures());
+    return report.partitions().get(0);
+  }
+
+  private static RiskRequest request(
+      Sample sample, String partition, GivenConfig config, int... brokers) throws IOException {
     List<Integer> wanted =
         brokers.length == 0 ? List.of(1, 2, 3) : java.util.Arrays.stream(brokers).boxed().toList();
     ComparisonRequest comparison =
@@ -63,10 +72,7 @@ class RiskTruthTest {
             .memoryBytes(1 << 20)
             .listedFindings(100)
             .build();
-    RiskReport report =
-        RiskAssessment.run(new RiskRequest(comparison, capturedMs(sample), config), Progress.NONE);
-    assertEquals(List.of(), report.failures());
-    return report.partitions().get(0);
+    return new RiskRequest(comparison, capturedMs(sample), config);
   }
 
   /** The last line of the timeline: all brokers have stopped. */
@@ -153,12 +159,19 @@ class RiskTruthTest {
       assertEquals(PartitionRisk.Answer.NOT_AT_RISK, risk.answer(), name);
       assertEquals(List.of(), risk.atRisk(), name);
       assertEquals(List.of(3L), risk.kept().stream().map(RecordAtRisk::offset).toList(), name);
+      // The report alone does not have the topic's settings, so the plan is that of a whole run.
+      RiskRequest request = request(Samples.named(name), "foo-0", stopped);
+      Planned planned =
+          new Planned(
+              RiskAssessment.result(new EvidenceView(), request, Progress.NONE)
+                  .partitions()
+                  .get(0));
       assertTrue(
-          Planned.of(risk)
+          planned
               .text()
               .lines()
               .noneMatch(TOOLS.pauseCompaction(List.of("foo"), Map.of()).text()::equals),
-          Planned.of(risk)::text);
+          planned::text);
     }
     PartitionRisk gone = assess(Samples.named("tombstone-gone-before-catch-up"), stopped);
     assertEquals(PartitionRisk.Answer.AT_RISK, gone.answer(), "what is gone does not come back");
