@@ -9,6 +9,7 @@
  *       brokers' text logs.
  *   <li>{@code fetched} has what a running cluster reported, and {@code bulk} keeps long lists off
  *       the heap.
+ *   <li>{@code words} writes counts, sizes, durations, times and shell words for all layers.
  * </ul>
  *
  * <p>The files may be damaged, incomplete, or copied while a broker wrote them. So this layer keeps
