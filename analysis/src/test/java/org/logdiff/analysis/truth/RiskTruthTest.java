@@ -71,6 +71,7 @@ class RiskTruthTest {
             .threads(1)
             .memoryBytes(1 << 20)
             .listedFindings(100)
+            .config(config)
             .build();
     return new RiskRequest(comparison, capturedMs(sample), config);
   }
