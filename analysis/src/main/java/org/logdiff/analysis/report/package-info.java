@@ -11,6 +11,8 @@
  * <ul>
  *   <li>The id of a {@code FindingKind} never changes, and each kind has one severity.
  *   <li>A finding's fingerprint does not depend on the order or the location of the directories.
+ *   <li>A finding's causes are about the brokers. If the copy may be at fault instead, the finding
+ *       has a {@code CopyDoubt}, which {@code readings()} lists before those causes.
  *   <li>A partition is consistent only if no finding and no note leaves that open ({@code
  *       VerdictRule}).
  *   <li>Records name a broker by its {@code BrokerId}. The renderers decide how it is printed, and

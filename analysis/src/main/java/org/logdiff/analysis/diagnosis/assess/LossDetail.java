@@ -14,8 +14,8 @@ import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.format.Bytes;
 
 /**
- * What identifies the tombstone or transaction marker that a finding calls missing. The
- * transactional id and the keys are private, so the check in a slim copy does not store them.
+ * What identifies the tombstone or transaction marker that a finding calls missing. A slim copy
+ * does not store it, because the transactional id and the keys are private.
  *
  * @param possible the offsets that it can have had, before any assumption narrows them; null if
  *     those are the finding's own candidates
