@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.advice.plan.Nodes;
 import org.logdiff.analysis.advice.plan.Operation;
-import org.logdiff.analysis.evidence.words.Words;
 
 /** Advice in the making. */
 final class AdviceBuilder {
@@ -20,6 +19,11 @@ final class AdviceBuilder {
 
   AdviceBuilder(String title) {
     this.title = title;
+  }
+
+  AdviceBuilder(Title title) {
+    this(title.whole());
+    shortTitle = title.inShort().orElse(null);
   }
 
   AdviceBuilder say(String text, Command... commands) {
@@ -78,44 +82,6 @@ final class AdviceBuilder {
   /** For a title whose every condition guards data: it stands in full below this line. */
   AdviceBuilder headed(String text) {
     return inShort(text, title + ".");
-  }
-
-  /**
-   * In one line, the title ends before this separator, if it has one. The rest stands below that
-   * line as a sentence.
-   *
-   * @param lead the first words of that sentence; can be empty
-   */
-  AdviceBuilder brokenAt(String separator, String lead) {
-    String text = shortTitle == null ? title : shortTitle.text();
-    int at = text.indexOf(separator);
-    return at < 0
-        ? this
-        : shortened(text.substring(0, at), lead + text.substring(at + separator.length()));
-  }
-
-  /**
-   * In one line, a title that begins with "If" or "Unless" has its condition below it. That is not
-   * for a step that destroys data.
-   *
-   * @param verb with which the main clause begins
-   */
-  AdviceBuilder withConditionBelow(String verb) {
-    String text = shortTitle == null ? title : shortTitle.text();
-    int at = text.indexOf(", " + verb);
-    return at < 0
-        ? this
-        : shortened(
-            text.substring(at + 2),
-            text.substring(0, at)
-                .replaceFirst("^If", "Do this only if")
-                .replaceFirst("^Unless", "Skip this step if"));
-  }
-
-  private AdviceBuilder shortened(String text, String sentence) {
-    return inShort(
-        Words.capital(text),
-        Words.capital(sentence) + ". " + (shortTitle == null ? "" : shortTitle.caution()));
   }
 
   /** Says how the saved content is put back. */

@@ -12,16 +12,17 @@ record AlteredRecordWords(Subject subject) {
     boolean isNamed = subject.targets().stream().noneMatch(each -> each.outdated().isEmpty());
     AdviceBuilder advice =
         new AdviceBuilder(
-                "Read both versions of what differs in "
-                    + subject.partitions()
-                    + ", and rebuild the replica that has the damaged one"
-                    + (isNamed
-                        ? subject.one(
-                            ", probably that of "
-                                + Subject.together(subject.targets().get(0).outdated()),
-                            "")
-                        : ""))
-            .brokenAt(", and ", "Then ")
+                Title.of("Read both versions of what differs in " + subject.partitions())
+                    .tail(
+                        ", and ",
+                        "Then ",
+                        "rebuild the replica that has the damaged one"
+                            + (isNamed
+                                ? subject.one(
+                                    ", probably that of "
+                                        + Subject.together(subject.targets().get(0).outdated()),
+                                    "")
+                                : "")))
             .say(
                 subject.checks(Precondition.COPIES_SAVED)
                     + " Then export the records from each replica. A rebuilt replica has copied its leader's damage, so a majority is no proof.",

@@ -34,8 +34,9 @@ record ApplicationWords(Subject subject) {
 
   private Advice groups() {
     return begun(
-            "Check the consumer groups"
-                + (subject.isBrief() ? "" : " that are stored in " + subject.partitions()),
+            Title.of(
+                "Check the consumer groups"
+                    + (subject.isBrief() ? "" : " that are stored in " + subject.partitions())),
             "The coordinator loads a partition again when its leadership moves, so no broker needs a restart.")
         .say(
             "The report names the groups. To see all their names and offsets after the repair, compare the backup with --verbose --show-keys.")
@@ -53,7 +54,7 @@ record ApplicationWords(Subject subject) {
   /** Source: {@code KafkaStoreReaderThread} of Confluent Schema Registry. */
   private Advice registry() {
     return begun(
-            "Restart the Schema Registry instances that use " + subject.topics(),
+            Title.of("Restart the Schema Registry instances that use " + subject.topics()),
             "An instance reads the whole topic only when it starts, and keeps what it has read in memory.")
         .say(
             "First save each instance's answer to GET /schemas?deleted=true, because an instance may have schemas that the topic lacks. Then restart the instances one after the other.")
@@ -65,9 +66,10 @@ record ApplicationWords(Subject subject) {
   /** A worker's {@code KafkaBasedLog} reads from the start only once (Kafka 4.4.0). */
   private Advice connect() {
     return begun(
-            "Restart the Connect workers"
-                + (subject.isBrief() ? "" : " that use " + subject.topics() + ",")
-                + " before you resume or create a connector",
+            Title.of(
+                    "Restart the Connect workers"
+                        + (subject.isBrief() ? "" : " that use " + subject.topics() + ","))
+                .tail(" ", "Do that ", "before you resume or create a connector"),
             "A worker reads its topics from the start only when it starts, and keeps what it has read in memory. Restarting a connector or a task is not enough.")
         .sayIf(
             subject.has(APPLICATION_MAY_BE_ONLY_COPY),
@@ -104,16 +106,19 @@ record ApplicationWords(Subject subject) {
             .toList();
     return begun(
             names.isEmpty()
-                ? "Have Kafka Streams restore the stores of " + subject.topics()
-                : "Have "
-                    + streamsApplications(names)
-                    + " restore "
-                    + (names.size() == 1 ? "its" : "their")
-                    + " stores"
-                    + (subject.action().assessments().stream()
-                            .allMatch(each -> each.application().isEmpty())
-                        ? ", once all changelogs are found consistent"
-                        : ""),
+                ? Title.of("Have Kafka Streams restore the stores of " + subject.topics())
+                : Title.of(
+                        "Have "
+                            + streamsApplications(names)
+                            + " restore "
+                            + (names.size() == 1 ? "its" : "their")
+                            + " stores")
+                    .tailIf(
+                        subject.action().assessments().stream()
+                            .allMatch(each -> each.application().isEmpty()),
+                        ", once ",
+                        "Wait until ",
+                        "all changelogs are found consistent"),
             "An instance that restored a store in that time keeps the wrong state on its disk, also through a restart. That includes standby tasks.")
         .sayIf(
             subject.has(APPLICATION_MAY_BE_ONLY_COPY),
@@ -191,8 +196,8 @@ record ApplicationWords(Subject subject) {
 
   private Advice resentKeys() {
     return new AdviceBuilder(
-            "If consumers have stored wrong data, have the producer send the saved keys again")
-        .withConditionBelow("have")
+            Title.of("Have the producer send the saved keys again")
+                .onlyIf("consumers have stored wrong data"))
         .say(
             "Consumers may have read a wrong replica of "
                 + subject.partitions()
@@ -212,7 +217,7 @@ record ApplicationWords(Subject subject) {
         + " may have the only correct state.";
   }
 
-  private AdviceBuilder begun(String title, String why) {
+  private AdviceBuilder begun(Title title, String why) {
     String brokers =
         Words.or(
             subject.targets().stream()
@@ -240,13 +245,8 @@ record ApplicationWords(Subject subject) {
     return new AdviceBuilder(
             subject.has(WRONG_REPLICA_HAS_LED)
                 ? title
-                : (mayBeFollower
-                        ? "If a wrong replica has been read, "
-                        : "If a wrong replica has been the leader, ")
-                    + PlanWords.asClause(title))
-        .withConditionBelow(PlanWords.asClause(title))
-        .brokenAt(", once ", "Wait until ")
-        .brokenAt(" before you ", "Do that before you ")
+                : title.onlyIf(
+                    "a wrong replica has been " + (mayBeFollower ? "read" : "the leader")))
         .say(cause + why)
         .say(subject.checks(Precondition.COMPARISON_CLEAN));
   }

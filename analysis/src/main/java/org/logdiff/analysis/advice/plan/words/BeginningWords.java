@@ -45,14 +45,16 @@ record BeginningWords(Subject subject) {
     boolean onlyAsks = unrecorded == subject.targets().size();
     AdviceBuilder advice =
         new AdviceBuilder(
-                onlyAsks
-                    ? "Find out whether the retention of "
-                        + subject.topics()
-                        + " was raised. If so, the records had expired, and this finding needs no other step"
-                    : "Confirm on the brokers that the beginning of "
+            onlyAsks
+                ? Title.of("Find out whether the retention of " + subject.topics() + " was raised")
+                    .tail(
+                        ". ",
+                        "",
+                        "If so, the records had expired, and this finding needs no other step")
+                : Title.of(
+                    "Confirm on the brokers that the beginning of "
                         + subject.partitions()
-                        + " is missing")
-            .brokenAt(". ", "");
+                        + " is missing"));
     advice.sayIf(
         unrecorded > 0,
         "The controllers' metadata log has the recent changes of a topic's settings, so compare with --bootstrap-controller, or with a controller's log dir and a broker's properties file (--config). For older changes, for the brokers' properties files and on ZooKeeper, ask those who manage the topic. If a lasting retention.ms or retention.bytes was raised, or delete was taken out of cleanup.policy, mute the finding with --known. Otherwise the missing beginning is confirmed.");
@@ -73,12 +75,11 @@ record BeginningWords(Subject subject) {
     String holders = subject.ofEach(target -> of(target).holder().name());
     if (subject.targets(Provision.BEGINNING_HAD_EXPIRED).size() == subject.targets().size()) {
       return new AdviceBuilder(
-              "If anybody still wants the expired records of "
-                  + subject.partitions()
-                  + ", export them"
-                  + subject.one(" from " + holders, "")
-                  + " before the leader changes (logdiff export)")
-          .withConditionBelow("export")
+              Title.of(
+                      "Export them"
+                          + subject.one(" from " + holders, "")
+                          + " before the leader changes (logdiff export)")
+                  .onlyIf("anybody still wants the expired records of " + subject.partitions()))
           .say(
               "No replica needs a repair. Read the records from " + holders + ".",
               subject.targets().stream().map(this::exportOf).toList())

@@ -477,16 +477,16 @@ record ClusterWords(Subject subject) {
     AdviceBuilder advice =
         new AdviceBuilder(
                 isOfQuorum()
-                    ? "Start the voters, and then the other nodes"
+                    ? Title.of("Start the voters, and then the other nodes")
                     : subject.has(START_IS_UNSAFE)
-                        ? "Check with logdiff start, and only then start " + subject.broker()
-                        : "Start "
-                            + subject.broker()
-                            + (truncates
-                                ? "; a follower deletes the records that the leader lacks"
-                                : ""))
-            .brokenAt(", and only ", "Only ")
-            .brokenAt("; ", "")
+                        ? Title.of("Check with logdiff start")
+                            .tail(", and ", "", "only then start " + subject.broker())
+                        : Title.of("Start " + subject.broker())
+                            .tailIf(
+                                truncates,
+                                "; ",
+                                "",
+                                "a follower deletes the records that the leader lacks"))
             .say(
                 "Simulate its start first. If that reports anything other than a loss that you have accepted above, follow its plan first.",
                 HostCommands.SIMULATE_START)

@@ -52,12 +52,12 @@ record ContradictionWords(Subject subject) {
             .toList();
     AdviceBuilder advice =
         new AdviceBuilder(
-                violated.size() == 1
-                    ? title(violated.get(0))
-                    : "Find out which of the contradicting files of "
+            violated.size() == 1
+                ? title(violated.get(0))
+                : Title.of(
+                    "Find out which of the contradicting files of "
                         + subject.broker()
-                        + " are wrong")
-            .brokenAt(", before ", "Do that before ");
+                        + " are wrong"));
     violated.forEach(invariant -> advice.say(instruction(invariant)));
     return advice
         .sayIf(
@@ -69,20 +69,21 @@ record ContradictionWords(Subject subject) {
         .build();
   }
 
-  private String title(Invariant invariant) {
+  private Title title(Invariant invariant) {
     String broker = subject.broker();
     String partitions = subject.partitions();
     return switch (invariant) {
       case LEADER_EPOCHS, KNOWN_TOPICS ->
-          "Find out whether the metadata log is older than the partitions, before you start "
-              + broker;
-      case LOG_START -> "Restore the log start offset of " + partitions + " on " + broker;
-      case ASSIGNMENT -> "Move " + partitions + " back to the assigned broker";
-      case DISTINCT_FILES -> "Mount the right disk on " + broker + ", and move nothing";
+          Title.of("Find out whether the metadata log is older than the partitions")
+              .tail(", ", "Do that ", "before you start " + broker);
+      case LOG_START -> Title.of("Restore the log start offset of " + partitions + " on " + broker);
+      case ASSIGNMENT -> Title.of("Move " + partitions + " back to the assigned broker");
+      case DISTINCT_FILES -> Title.of("Mount the right disk on " + broker + ", and move nothing");
       case CHECKPOINT_ENTRIES, COMPLETED_TRANSACTIONS ->
-          "Check whether " + broker + " has all records of " + partitions;
+          Title.of("Check whether " + broker + " has all records of " + partitions);
       case LOG_BOUNDS, TOPIC_AGE, SEGMENT_ORDER, COORDINATOR_PARTITION ->
-          "Find out which files of " + partitions + " on " + broker + " belong to another log";
+          Title.of(
+              "Find out which files of " + partitions + " on " + broker + " belong to another log");
     };
   }
 
@@ -114,10 +115,8 @@ record ContradictionWords(Subject subject) {
 
   Advice restoreSegment() {
     return new AdviceBuilder(
-            "Restore the missing segment of "
-                + subject.partitions()
-                + " from a backup, or accept its loss")
-        .brokenAt(", or ", "Otherwise ")
+            Title.of("Restore the missing segment of " + subject.partitions() + " from a backup")
+                .tail(", or ", "Otherwise ", "accept its loss"))
         .say(
             "See first whether the brokers have the files, and only the copies lack them. If a backup has the segment, put it back with its indexes on every replica, each while its broker is stopped. A rebuild from another replica does not help.")
         .say(CheckpointEntries.RESET_CLEANER_BY_HAND)
@@ -129,16 +128,16 @@ record ContradictionWords(Subject subject) {
   Advice commitOffsetsAgain() {
     SortedMap<String, SortedMap<TopicPartition, Long>> offsets =
         MisplacedGroups.offsetsIn(subject.findings());
+    String groups =
+        (offsets.size() == 1 ? "group " : "the groups ")
+            + Words.some(List.copyOf(offsets.keySet()), GROUPS_NAMED);
     return new AdviceBuilder(
             offsets.isEmpty()
-                ? "Set the groups' offsets again"
-                : (subject.has(Provision.STOP_CONSUMERS_BEFORE_START)
-                        ? "Stop the consumers of %s %s before the start, and set their offsets again after it"
-                        : "Set the offsets of %s %s again")
-                    .formatted(
-                        offsets.size() == 1 ? "group" : "the groups",
-                        Words.some(List.copyOf(offsets.keySet()), GROUPS_NAMED)))
-        .brokenAt(", and set ", "Then set ")
+                ? Title.of("Set the groups' offsets again")
+                : subject.has(Provision.STOP_CONSUMERS_BEFORE_START)
+                    ? Title.of("Stop the consumers of " + groups + " before the start")
+                        .tail(", and ", "Then ", "set their offsets again after it")
+                    : Title.of("Set the offsets of " + groups + " again"))
         .say(
             "Stop the groups' consumers. All brokers agree on a group's coordinator only if each of them was restarted after __consumer_offsets had got more partitions.")
         .say(

@@ -23,20 +23,21 @@ record DirectoryWords(Subject subject) {
     List<String> undecided =
         directories.undecidedDuplicates().stream().map(copies -> Words.or(shown(copies))).toList();
     AdviceBuilder advice =
-        subject
-            .stopped(
-                older.isEmpty()
-                    ? "Choose "
+        subject.stopped(
+            older.isEmpty()
+                ? Title.of(
+                    "Choose "
                         + Words.some(undecided, 1)
                         + " on "
                         + subject.broker()
-                        + ", and move the other away"
-                    : "Move "
-                        + Words.some(shown(older), NAMED)
-                        + " on "
-                        + subject.broker()
-                        + " away, and keep it: its records may be nowhere else")
-            .brokenAt(": ", "");
+                        + ", and move the other away")
+                : Title.of(
+                        "Move "
+                            + Words.some(shown(older), NAMED)
+                            + " on "
+                            + subject.broker()
+                            + " away, and keep it")
+                    .tail(": ", "", "its records may be nowhere else"));
     for (Path directory : older) {
       advice
           .say(
@@ -72,12 +73,13 @@ record DirectoryWords(Subject subject) {
     if (subject.has(FIND_WRONG_TOPIC_ID)) {
       return subject
           .stopped(
-              "Find out which of "
-                  + named()
-                  + " on "
-                  + subject.broker()
-                  + " has the wrong topic id, and move it away")
-          .brokenAt(", and move it", "Then move that directory")
+              Title.of(
+                      "Find out which of "
+                          + named()
+                          + " on "
+                          + subject.broker()
+                          + " has the wrong topic id")
+                  .tail(", and move it ", "Then move that directory ", "away"))
           .say(
               "kafka-topics.sh --describe shows the topic's id. Move only a directory whose partition.metadata has another one out of the log dir, and keep it.")
           .say(CheckpointEntries.RESET_CLEANER_BY_HAND)

@@ -146,22 +146,24 @@ record FileWords(Subject subject) {
               .stopped(
                   subject.targets(Provision.SALVAGE_FOR_FOLLOWERS).size()
                           == subject.targets().size()
-                      ? (subject.targets().stream()
-                                  .anyMatch(
-                                      each ->
-                                          each.preconditions()
-                                              .contains(Precondition.FAULT_CONFIRMED))
-                              ? "If the fault is confirmed, salvage "
-                              : "Salvage ")
-                          + subject.partitions()
-                          + " on "
-                          + broker
-                          + " (logdiff salvage). Do not rebuild: no other replica can take over"
-                      : "If no other replica has the records, salvage "
-                          + subject.partitions()
-                          + " on "
-                          + broker)
-              .brokenAt(". ", "")
+                      ? Title.of(
+                              (subject.targets().stream()
+                                          .anyMatch(
+                                              each ->
+                                                  each.preconditions()
+                                                      .contains(Precondition.FAULT_CONFIRMED))
+                                      ? "If the fault is confirmed, salvage "
+                                      : "Salvage ")
+                                  + subject.partitions()
+                                  + " on "
+                                  + broker
+                                  + " (logdiff salvage)")
+                          .tail(". ", "", "Do not rebuild: no other replica can take over")
+                      : Title.of(
+                          "If no other replica has the records, salvage "
+                              + subject.partitions()
+                              + " on "
+                              + broker))
               .sayIf(
                   subject.has(Provision.SALVAGE_FOR_FOLLOWERS),
                   "The other given replicas of "
@@ -298,14 +300,16 @@ record FileWords(Subject subject) {
     AdviceBuilder advice =
         subject
             .stopped(
-                "Restore the lost records of "
-                    + subject.partitions()
-                    + " on "
-                    + subject.broker()
-                    + (subject.has(CONSIDER_OTHER_REPLICAS)
-                        ? ", or let another replica lead first"
-                        : ""))
-            .brokenAt(", or ", "Or ")
+                Title.of(
+                        "Restore the lost records of "
+                            + subject.partitions()
+                            + " on "
+                            + subject.broker())
+                    .tailIf(
+                        subject.has(CONSIDER_OTHER_REPLICAS),
+                        ", ",
+                        "",
+                        "or let another replica lead first"))
             .say(
                 "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.")
             .sayIf(
@@ -343,12 +347,13 @@ record FileWords(Subject subject) {
   private Advice restoreDeletedSegments() {
     return subject
         .stopped(
-            "Unless the deletion was intended, put the deleted segments of "
-                + subject.partitions()
-                + " on "
-                + subject.broker()
-                + " back")
-        .withConditionBelow("put")
+            Title.of(
+                    "Put the deleted segments of "
+                        + subject.partitions()
+                        + " on "
+                        + subject.broker()
+                        + " back")
+                .unless("the deletion was intended"))
         .say(
             "Take the suffix .deleted off their files." + CheckpointEntries.RESETS_CLEANER,
             subject.targets().stream()

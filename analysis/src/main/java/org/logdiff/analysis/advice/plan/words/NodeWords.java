@@ -37,11 +37,9 @@ record NodeWords(Subject subject) {
     return subject
         .stopped(
             areOfSeveralNodes
-                ? "Mount only its own disks on "
-                    + subject.broker()
-                    + ", or else restore its meta.properties"
-                : "Restore meta.properties of " + subject.broker())
-        .brokenAt(", or else ", "Otherwise ")
+                ? Title.of("Mount only its own disks on " + subject.broker())
+                    .tail(", or else ", "Otherwise ", "restore its meta.properties")
+                : Title.of("Restore meta.properties of " + subject.broker()))
         .sayIf(
             areOfSeveralNodes,
             "Its log dirs name different nodes. Look at the links and mounts with ls -l and findmnt. If one is another node's disk, change nothing on it and move no partition: mount the right disk, and skip the rest of this step.")
@@ -53,11 +51,11 @@ record NodeWords(Subject subject) {
   Advice restoreNodeId() {
     return subject
         .stopped(
-            "Put "
-                + Words.and(settings())
-                + " back in the properties file and in every meta.properties of "
-                + subject.broker())
-        .brokenAt(" in the properties", "Do that in the properties")
+            Title.of("Put " + Words.and(settings()) + " back")
+                .tail(
+                    " ",
+                    "Do that ",
+                    "in the properties file and in every meta.properties of " + subject.broker()))
         .say(
             "If this volume is mounted on the wrong host, mount it on its own node instead. A node's id cannot be changed: to move its partitions to another id, add a new broker and reassign them.")
         .risk(KEEP_DIRECTORIES);

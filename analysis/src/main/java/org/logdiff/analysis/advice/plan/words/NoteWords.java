@@ -19,9 +19,9 @@ record NoteWords(Subject subject) {
       case MAKE_FILES_READABLE ->
           note(
               new AdviceBuilder(
-                      "Make the unreadable files readable, and run logdiff again for the repair of "
-                          + partitions)
-                  .brokenAt(", and ", "Then "),
+                  Title.of("Make the unreadable files readable")
+                      .tail(
+                          ", and ", "Then ", "run logdiff again for the repair of " + partitions)),
               "The replica that could not be read may be the only correct one. Run logdiff as the user that runs Kafka, or copy the files from a failing disk with a tool such as ddrescue.",
               "If the disk is lost for good, run logdiff without that log dir.");
       case REPAIR_WITH_NEXT_PLAN -> repairWithNextPlan();
@@ -36,14 +36,17 @@ record NoteWords(Subject subject) {
       case CHECK_BROKERS_ARE_DOWN ->
           note(
               new AdviceBuilder(
-                      "Check that Kafka is down on these brokers; if it runs, this plan ends, so stop nothing")
-                  .brokenAt("; ", ""),
+                  Title.of("Check that Kafka is down on these brokers")
+                      .tail("; ", "", "if it runs, this plan ends, so stop nothing")),
               "No given metadata log ends with these brokers fenced. The logs of running brokers end at different offsets only because they were copied at different moments. Compare a running cluster with --bootstrap-server. If only some brokers are down, run logdiff start on their log dirs with that option.");
       case ASK_CONTROLLERS ->
           note(
               new AdviceBuilder(
-                      "On KRaft, repeat this command with all controllers in --bootstrap-controller HOST:PORT,HOST:PORT, and follow that answer")
-                  .brokenAt(" in --", "Name them in --"),
+                  Title.of("On KRaft, repeat this command with all controllers")
+                      .tail(
+                          " ",
+                          "Name them ",
+                          "in --bootstrap-controller HOST:PORT,HOST:PORT, and follow that answer")),
               "A leader that stops often keeps a last batch that was never acknowledged. The metadata log shows whether the election was clean, and the truncation then loses no committed record. Go on here only if you cannot reach a controller.");
       case SIMULATE_ALL_STARTS ->
           new AdviceBuilder(
@@ -80,12 +83,8 @@ record NoteWords(Subject subject) {
               "If the controllers have migrated the metadata already, give their log dirs to logdiff start with --beside. If the broker has a metadata.log.dir, give that directory too.");
       case RAISE_RETENTION ->
           new AdviceBuilder(
-                  "If the records of "
-                      + partitions
-                      + " are still wanted, raise the retention before "
-                      + broker
-                      + " checks it")
-              .withConditionBelow("raise")
+                  Title.of("Raise the retention before " + broker + " checks it")
+                      .onlyIf("the records of " + partitions + " are still wanted"))
               .say(
                   "See what is set now.",
                   KafkaTools.WITH_VARIABLES.describeConfig(subject.topicNames()))

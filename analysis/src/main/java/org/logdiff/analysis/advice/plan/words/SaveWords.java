@@ -195,13 +195,14 @@ public record SaveWords(Subject subject) {
     AdviceBuilder advice =
         new AdviceBuilder(
                 subject.action().isPrecaution()
-                    ? "Save the ends of the logs on " + hosts
-                    : "If records written with acks=1 matter, copy "
-                        + subject.partitions()
-                        + (subject.has(Provision.TAIL_AWAITS_ELECTION)
-                            ? " on " + hosts + " before any broker starts"
-                            : " before " + hosts + " starts"))
-            .withConditionBelow("copy")
+                    ? Title.of("Save the ends of the logs on " + hosts)
+                    : Title.of(
+                            "Copy "
+                                + subject.partitions()
+                                + (subject.has(Provision.TAIL_AWAITS_ELECTION)
+                                    ? " on " + hosts + " before any broker starts"
+                                    : " before " + hosts + " starts"))
+                        .onlyIf("records written with acks=1 matter"))
             .say(
                 "Before "
                     + hosts

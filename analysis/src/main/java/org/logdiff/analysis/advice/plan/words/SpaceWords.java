@@ -80,17 +80,6 @@ final class SpaceWords {
                                 .toList()))));
   }
 
-  /** What a step frees and costs ends its title in parentheses, or stands below a shorter one. */
-  private static AdviceBuilder titled(String title) {
-    AdviceBuilder advice = new AdviceBuilder(title);
-    int at = title.lastIndexOf(" (");
-    if (at < 0 || !title.endsWith(")")) {
-      return advice;
-    }
-    String effect = title.substring(at + 2, title.length() - 1);
-    return advice.inShort(title.substring(0, at), "This " + effect.replace("; ", ", and ") + ".");
-  }
-
   /** The check for damage has an instruction of its own. */
   private String otherChecks() {
     return subject.checks(
@@ -104,14 +93,16 @@ final class SpaceWords {
     return switch (type) {
       case MAKE_ROOM ->
           move(
-                  "Move "
-                      + bytes()
-                      + " to another volume, so that "
-                      + broker
-                      + " can start"
-                      + (sum(Relief::records) == 0
-                          ? ""
-                          : " (takes up to " + expiredRecords() + " out of its logs)"),
+                  Title.of(
+                          "Move "
+                              + bytes()
+                              + " to another volume, so that "
+                              + broker
+                              + " can start")
+                      .effects(
+                          sum(Relief::records) == 0
+                              ? List.of()
+                              : List.of("takes up to " + expiredRecords() + " out of its logs")),
                   "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete."
                       + (!subject.has(CHECK_RETENTION_IS_UNCHANGED)
                           ? ""
@@ -125,11 +116,12 @@ final class SpaceWords {
               .risk(
                   "Keep the moved files until the broker has rejoined the ISR, and until you are sure that nobody needs their records.");
       case ENLARGE_VOLUME_IF_FULL ->
-          titled(
-                  "If the full disk is that of "
-                      + Words.or(logDirs().keySet().stream().map(Path::toString).toList())
-                      + ", enlarge its volume: nothing can be moved away from there safely")
-              .brokenAt(": ", "")
+          new AdviceBuilder(
+                  Title.of(
+                          "If the full disk is that of "
+                              + Words.or(logDirs().keySet().stream().map(Path::toString).toList())
+                              + ", enlarge its volume")
+                      .tail(": ", "", "nothing can be moved away from there safely"))
               .say("df shows which disk is full.")
               .say(COPY_LOG_DIR)
               .risk(NOT_BY_HAND);
@@ -162,28 +154,24 @@ final class SpaceWords {
               .risk(DELETED_FOR_GOOD);
       case ENABLE_UPLOADS ->
           setting(
-                  "Unless they were switched off on purpose, switch the uploads of "
-                      + topics
-                      + " to tiered storage on again"
-                      + frees(),
+                  Title.of("Switch the uploads of " + topics + " to tiered storage on again")
+                      .unless("they were switched off on purpose")
+                      .effects(frees()),
                   !subject.has(SET_LOCAL_RETENTION)
                       ? "The command also puts back the local retention that was set before."
                       : "Then set local.retention.ms or local.retention.bytes: without a local limit, uploaded segments stay on the disk too.")
-              .withConditionBelow("switch")
               .risk(
                   "No record is lost: a segment leaves the disk only after its upload. Check first that the remote storage is working and has room.");
       case ENLARGE_VOLUME ->
-          titled("Enlarge the volume of " + broker + ": nothing can be moved away safely")
+          new AdviceBuilder(
+                  "Enlarge the volume of " + broker + ": nothing can be moved away safely")
               .say(COPY_LOG_DIR)
               .startWhenSafe(CHECK_START, List.of(START_WITH_SETTINGS))
               .risk(NOT_BY_HAND);
       case GIVE_SETTINGS ->
-          titled(
-                  "Give the settings of "
-                      + topics
-                      + " with --config"
-                      + (sum(Relief::bytes) == 0 ? "" : ": " + bytes() + " may be able to go"))
-              .brokenAt(": ", "")
+          new AdviceBuilder(
+                  Title.of("Give the settings of " + topics + " with --config")
+                      .tailIf(sum(Relief::bytes) != 0, ": ", "", bytes() + " may be able to go"))
               .say(
                   "Nothing is deleted or moved by a setting that is only assumed. Save the topics' settings, and take the broker's own file.",
                   TOOLS.describeAll().and(">topic-settings.txt"),
@@ -194,7 +182,8 @@ final class SpaceWords {
                       BROKER_SETTINGS))
               .build();
       case CHECK_DAMAGE ->
-          titled("Get the plan for the damage in " + subject.partitions() + " from logdiff check")
+          new AdviceBuilder(
+                  "Get the plan for the damage in " + subject.partitions() + " from logdiff check")
               .say(
                   "Do not hasten compaction or retention of "
                       + topics
@@ -204,33 +193,36 @@ final class SpaceWords {
               .build();
       case MOVE_STRAY_DIRECTORIES ->
           move(
-                  "While "
-                      + broker
-                      + " is stopped, move its -stray "
-                      + subject.one("directory", "directories")
-                      + " to another volume"
-                      + frees(),
+                  Title.of(
+                          "While "
+                              + broker
+                              + " is stopped, move its -stray "
+                              + subject.one("directory", "directories")
+                              + " to another volume")
+                      .effects(frees()),
                   "A running broker keeps their files open.")
               .risk(
                   "Keep the moved directories until you are sure that nobody needs their records.");
       case MOVE_FOREIGN_FILES ->
           move(
-                  "Move the files that are not Kafka's to another volume" + frees(),
+                  Title.of("Move the files that are not Kafka's to another volume")
+                      .effects(frees()),
                   "Find out who wrote them, and whether a program still has them open. Leave them if they belong to a plug-in or to your distribution of Kafka.",
                   HostCommands::moveForeignFilesAway)
               .build();
       case RESUME_UPLOADS ->
-          titled(
-                  "Get the uploads of "
-                      + subject.partitions()
-                      + " to tiered storage going again"
-                      + frees())
+          new AdviceBuilder(
+                  Title.of(
+                          "Get the uploads of "
+                              + subject.partitions()
+                              + " to tiered storage going again")
+                      .effects(frees()))
               .say(
                   "Look for errors of the remote storage plugin in the leader's log, and at its metric RemoteCopyErrorsPerSec. Repair the access to the storage. If the upload still hangs, restart the leader: the next leader begins it anew.")
               .risk(
                   "Do not delete these segments, or lower retention.ms for their sake: tiered storage does not have them.");
       case RESUME_METADATA_SNAPSHOTS ->
-          titled("Let " + broker + " write metadata snapshots again")
+          new AdviceBuilder("Let " + broker + " write metadata snapshots again")
               .say(
                   "Put metadata.log.max.snapshot.interval.ms and metadata.log.max.record.bytes.between.snapshots back to their defaults, look for faults of the metadata loader in its log, and restart it.")
               .say(
@@ -239,25 +231,27 @@ final class SpaceWords {
                   "Do not delete segments of __cluster_metadata-0: without a snapshot the node does not start.");
       case LIMIT_LOCAL_BYTES ->
           setting(
-                  "Limit local.retention.bytes of " + topics + frees(),
+                  Title.of("Limit local.retention.bytes of " + topics).effects(frees()),
                   "A limit by size deletes uploaded segments whatever their timestamps. Put the setting back when they have gone.")
               .risk("No record is lost. Consumers read the older ones from tiered storage.");
       case ROLL_FOR_RETENTION ->
           setting(
-                  "Lower segment.ms of " + topics + " (frees " + bytes() + " of expired records)",
+                  Title.of("Lower segment.ms of " + topics)
+                      .effects(List.of("frees " + bytes() + " of expired records")),
                   "The next write then closes the active segment, which goes when its newest record is past the retention.")
               .risk("Records go sooner than today, but none before its retention is over.");
       case ROLL_FOR_COMPACTION ->
           setting(
-                  "Lower segment.ms of " + topics + " to a day" + compacts(),
+                  Title.of("Lower segment.ms of " + topics + " to a day").effects(compacts()),
                   "The next write then closes the active segment, so that it can be compacted.")
               .risk(SUPERSEDED_ONLY);
       case WRITE_TO_ROLL ->
-          titled(
-                  "Have the application write one record to "
-                      + subject.one("", "each of ")
-                      + subject.partitions()
-                      + compacts())
+          new AdviceBuilder(
+                  Title.of(
+                          "Have the application write one record to "
+                              + subject.one("", "each of ")
+                              + subject.partitions())
+                      .effects(compacts()))
               .say(otherChecks())
               .say(
                   "The active segment is due to roll, but only a write rolls it. Until then, the values that its records have replaced or deleted stay on the disk. The present value of any key will do, with a current timestamp.")
@@ -266,28 +260,27 @@ final class SpaceWords {
               .risk(SUPERSEDED_ONLY);
       case LOWER_DIRTY_RATIO ->
           setting(
-                  "Lower min.cleanable.dirty.ratio of " + topics + compacts(),
+                  Title.of("Lower min.cleanable.dirty.ratio of " + topics).effects(compacts()),
                   "The cleaner then rewrites these logs more often.")
               .risk(SUPERSEDED_ONLY);
       case LIMIT_COMPACTION_LAG ->
           setting(
-                  "If deleted values must leave the disk, set max.compaction.lag.ms of " + topics,
+                  Title.of("Set max.compaction.lag.ms of " + topics)
+                      .onlyIf("deleted values must leave the disk"),
                   "The cleaner then takes a closed segment whose first record is older than that lag, whatever the dirty ratio is. A tombstone in the active segment also needs one more write after that time, which rolls the segment. Keep segment.jitter.ms well below the lag, or nearly every write rolls a segment.")
-              .withConditionBelow("set")
               .risk(SUPERSEDED_ONLY);
       case DROP_COMPACTION_LAG ->
           setting(
-                  "If no consumer of "
-                      + topics
-                      + " needs superseded records, set min.compaction.lag.ms to 0"
-                      + compacts(),
+                  Title.of("Set min.compaction.lag.ms to 0")
+                      .onlyIf("no consumer of " + topics + " needs superseded records")
+                      .effects(compacts()),
                   "With any other lag, a timestamp in the future holds compaction back. Put the setting back after the next pass.")
-              .withConditionBelow("set")
               .risk(
                   SUPERSEDED_ONLY
                       + " Consumers that lag may then miss values that the lag had kept for them.");
       case ENLARGE_OFFSET_MAP ->
-          titled("Raise log.cleaner.dedupe.buffer.size of " + broker + compacts())
+          new AdviceBuilder(
+                  Title.of("Raise log.cleaner.dedupe.buffer.size of " + broker).effects(compacts()))
               .say(
                   "Check that the broker's heap has room for "
                       + Figures.bytes(
@@ -297,14 +290,10 @@ final class SpaceWords {
                   alterBroker(Relief.settingsFor(subject.targets())))
               .risk("A broker whose heap is too small for the buffer fails. " + WAITS_FOR_CLEANER);
       case ENABLE_CLEANER ->
-          titled(
-                  "Remove "
-                      + settingNames()
-                      + " from the properties file of "
-                      + broker
-                      + ", and restart the broker"
-                      + compacts())
-              .brokenAt(", and ", "Then ")
+          new AdviceBuilder(
+                  Title.of("Remove " + settingNames() + " from the properties file of " + broker)
+                      .tail(", and ", "Then ", "restart the broker")
+                      .effects(compacts()))
               .say(otherChecks())
               .say(
                   "Ask first why the cleaner was switched off, and compare the replicas: this broker may hold the last copy of a tombstone that another replica has missed.")
@@ -316,13 +305,14 @@ final class SpaceWords {
               .map(this::restartWithoutThrottle)
               .orElseGet(
                   () ->
-                      titled(
-                              "Put "
-                                  + settingNames()
-                                  + " of "
-                                  + broker
-                                  + " back to the default"
-                                  + compacts())
+                      new AdviceBuilder(
+                              Title.of(
+                                      "Put "
+                                          + settingNames()
+                                          + " of "
+                                          + broker
+                                          + " back to the default")
+                                  .effects(compacts()))
                           .say(otherChecks())
                           .say(
                               "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
@@ -330,13 +320,10 @@ final class SpaceWords {
               .risk(SUPERSEDED_ONLY + " " + WAITS_FOR_CLEANER);
       case RAISE_RECORD_LIMIT ->
           setting(
-                  "Raise max.decompressed.message.bytes of "
-                      + topics
-                      + ", and restart "
-                      + broker
-                      + compacts(),
+                  Title.of("Raise max.decompressed.message.bytes of " + topics)
+                      .tail(", and ", "Then ", "restart " + broker)
+                      .effects(compacts()),
                   "The command sets Kafka's default, which is no limit.")
-              .brokenAt(", and ", "Then ")
               .say(
                   "Stop the broker with a clean shutdown, because a cleaner that has failed on the record skips the partition until its broker is restarted.")
               .asking(STOP)
@@ -347,21 +334,21 @@ final class SpaceWords {
       case DELETE_RECORDS -> deleteRecords();
       case ENABLE_DELETION ->
           setting(
-                  "Only if keys of "
-                      + topics
-                      + " may expire: add delete to cleanup.policy"
-                      + deletes(),
+                  Title.of(
+                          "Only if keys of " + topics + " may expire: add delete to cleanup.policy")
+                      .effects(deletes()),
                   "")
               .risk(
                   "The last values of keys are deleted for good, on all replicas and in all partitions of the topic. Never do this to a topic that holds an application's state.");
       case DIVIDE_RETENTION_BYTES ->
           setting(
-                  "Only if retention.bytes was meant for the whole of "
-                      + topics
-                      + ": divide it among the partitions"
-                      + deletes(),
+                  Title.of(
+                          "Only if retention.bytes was meant for the whole of "
+                              + topics
+                              + ": divide it")
+                      .tail(" ", "Divide it ", "among the partitions")
+                      .effects(deletes()),
                   "")
-              .brokenAt(" among ", "Divide it among ")
               .risk(
                   "The oldest records are deleted for good, on all replicas and in all partitions of the topic.");
     };
@@ -376,7 +363,9 @@ final class SpaceWords {
     Map<String, String> defaults = new TreeMap<>(Relief.settingsFor(subject.targets()));
     defaults.put(name, throttle.key().defaultText());
     boolean isInFile = throttle.origin() == ConfigOrigin.GIVEN;
-    return titled("Restart " + subject.broker() + " without the throttle " + name + compacts())
+    return new AdviceBuilder(
+            Title.of("Restart " + subject.broker() + " without the throttle " + name)
+                .effects(compacts()))
         .say(otherChecks())
         .say(
             "Stop the broker with a clean shutdown. The shutdown hands over the leadership, and then waits for the cleaner, which can sleep for hours at this rate. If the process has not ended a minute after the handover, kill it; its next start then recovers the logs.")
@@ -399,12 +388,16 @@ final class SpaceWords {
   private Advice checkUnservedRecords() {
     boolean makesRoomFirst = subject.action().phase() == Phase.KEEP_STOPPED;
     AdviceBuilder advice =
-        titled(
-                (makesRoomFirst
-                        ? "Do not start " + subject.broker() + " yet: it"
-                        : "Run logdiff start, and follow its plan: " + subject.broker())
-                    + " holds records that it does not serve, and that may be needed")
-            .brokenAt(": ", "");
+        new AdviceBuilder(
+            Title.of(
+                    makesRoomFirst
+                        ? "Do not start " + subject.broker() + " yet"
+                        : "Run logdiff start, and follow its plan")
+                .tail(
+                    ": ",
+                    "",
+                    (makesRoomFirst ? "it" : subject.broker())
+                        + " holds records that it does not serve, and that may be needed"));
     remarks().forEach(advice::say);
     if (makesRoomFirst) {
       advice
@@ -423,13 +416,12 @@ final class SpaceWords {
 
   private Advice confirmRetention() {
     AdviceBuilder advice =
-        titled(
-                "Find out whether the retention of "
-                    + subject.topics()
-                    + " was lowered on purpose: only then can "
-                    + bytes()
-                    + " be moved away")
-            .brokenAt(": ", "");
+        new AdviceBuilder(
+            Title.of(
+                    "Find out whether the retention of "
+                        + subject.topics()
+                        + " was lowered on purpose")
+                .tail(": ", "", "only then can " + bytes() + " be moved away"));
     remarks().forEach(advice::say);
     subject.targets().stream()
         .map(
@@ -452,7 +444,9 @@ final class SpaceWords {
 
   private AdviceBuilder overdue(String title) {
     AdviceBuilder advice =
-        titled(title + " (frees " + bytes() + "; deletes up to " + expiredRecords() + ")")
+        new AdviceBuilder(
+                Title.of(title)
+                    .effects(List.of("frees " + bytes(), "deletes up to " + expiredRecords())))
             .say(otherChecks());
     remarks().forEach(advice::say);
     return advice;
@@ -491,19 +485,21 @@ final class SpaceWords {
             target ->
                 Subject.topicPartition(target)
                     .forEach(partition -> offsets.put(partition, target.relief().offset())));
-    return titled(
-            "Delete the records of "
-                + subject.partitions()
-                + subject.one(
-                    " below offset " + subject.targets().get(0).relief().offset(),
-                    " up to their last expired segment")
-                + " (frees "
-                + bytes()
-                + "; deletes up to "
-                + Figures.count(sum(Relief::records), "record")
-                + ", "
-                + Figures.number(kept)
-                + " of them not expired)")
+    return new AdviceBuilder(
+            Title.of(
+                    "Delete the records of "
+                        + subject.partitions()
+                        + subject.one(
+                            " below offset " + subject.targets().get(0).relief().offset(),
+                            " up to their last expired segment"))
+                .effects(
+                    List.of(
+                        "frees " + bytes(),
+                        "deletes up to "
+                            + Figures.count(sum(Relief::records), "record")
+                            + ", "
+                            + Figures.number(kept)
+                            + " of them not expired")))
         .say(subject.checks(Precondition.SAME_TOPIC_ID, Precondition.RECORDS_NOT_NEEDED))
         .say(
             "To keep a copy, export them first.",
@@ -524,7 +520,7 @@ final class SpaceWords {
             "The records are deleted for good, on all replicas. A consumer that has not read them goes by its auto.offset.reset.");
   }
 
-  private AdviceBuilder setting(String title, String how) {
+  private AdviceBuilder setting(Title title, String how) {
     Map<String, List<Target>> byTopic =
         subject.targets().stream()
             .collect(
@@ -536,7 +532,7 @@ final class SpaceWords {
             alike
                 .computeIfAbsent(Relief.settingsFor(targets), none -> new ArrayList<>())
                 .add(topic));
-    return titled(title)
+    return new AdviceBuilder(title)
         .say(otherChecks())
         .say(how)
         .say(
@@ -546,13 +542,14 @@ final class SpaceWords {
                 .toList());
   }
 
-  private AdviceBuilder move(String title, String why) {
+  private AdviceBuilder move(Title title, String why) {
     return move(title, why, HostCommands::moveAway);
   }
 
   private AdviceBuilder move(
-      String title, String why, Function<List<String>, List<Command>> commands) {
-    AdviceBuilder advice = titled(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
+      Title title, String why, Function<List<String>, List<Command>> commands) {
+    AdviceBuilder advice =
+        new AdviceBuilder(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
     remarks().forEach(advice::say);
     logDirs()
         .forEach(
@@ -581,26 +578,24 @@ final class SpaceWords {
                 Collectors.toList()));
   }
 
-  private String frees() {
-    return sum(Relief::bytes) == 0 ? "" : " (frees " + bytes() + "; deletes no record)";
+  private List<String> frees() {
+    return sum(Relief::bytes) == 0 ? List.of() : List.of("frees " + bytes(), "deletes no record");
   }
 
-  private String compacts() {
-    return subject.targets().stream().anyMatch(target -> target.relief().isEstimate())
-        ? " (lets " + bytes() + " be compacted)"
-        : " (frees up to "
-            + bytes()
-            + " in "
-            + Figures.count(sum(Relief::records), "superseded record")
-            + ")";
+  private List<String> compacts() {
+    return List.of(
+        subject.targets().stream().anyMatch(target -> target.relief().isEstimate())
+            ? "lets " + bytes() + " be compacted"
+            : "frees up to "
+                + bytes()
+                + " in "
+                + Figures.count(sum(Relief::records), "superseded record"));
   }
 
-  private String deletes() {
-    return " (frees "
-        + bytes()
-        + "; deletes up to "
-        + Figures.count(sum(Relief::records), "record")
-        + " on this broker)";
+  private List<String> deletes() {
+    return List.of(
+        "frees " + bytes(),
+        "deletes up to " + Figures.count(sum(Relief::records), "record") + " on this broker");
   }
 
   private String bytes() {

@@ -253,6 +253,10 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
 
   /** The beginning of advice for a broker that has to be stopped. */
   AdviceBuilder stopped(String title) {
+    return stopped(Title.of(title));
+  }
+
+  AdviceBuilder stopped(Title title) {
     return new AdviceBuilder(title).say(checks(Precondition.BROKER_STOPPED));
   }
 

@@ -40,11 +40,13 @@ record TailCopyWords(Subject subject) {
 
     AdviceBuilder advice =
         new AdviceBuilder(
-                "Copy the missing end of %s to %s, then run logdiff again"
-                    .formatted(
-                        subject.partitions(),
-                        Subject.together(subject.alike().stream().map(Action::broker).toList())))
-            .brokenAt(", then ", "Then ");
+            Title.of(
+                    "Copy the missing end of %s to %s"
+                        .formatted(
+                            subject.partitions(),
+                            Subject.together(
+                                subject.alike().stream().map(Action::broker).toList())))
+                .tail(", ", "", "then run logdiff again"));
     if (TailCopies.stopsRecipient(subject.action())) {
       advice
           .say(

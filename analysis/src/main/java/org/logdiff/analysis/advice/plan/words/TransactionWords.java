@@ -274,10 +274,9 @@ record TransactionWords(Subject subject) {
               "Neither marker can be undone. A wrong ABORT hides committed records, and a wrong COMMIT exposes aborted ones.");
     }
     return new AdviceBuilder(
-            "Run logdiff txns on "
-                + subject.partitions()
-                + ", and follow its plan to write the ABORT marker again; no rebuild helps")
-        .brokenAt(" to write ", "That plan has you write ")
+            Title.of("Run logdiff txns on " + subject.partitions() + ", and follow its plan")
+                .tail(
+                    " to ", "That plan has you ", "write the ABORT marker again; no rebuild helps"))
         .say(
             "Every replica lacks the marker. txns needs the replicas of all brokers, because it first checks with the coordinator's log that the producer has no transaction running.",
             subject.directories().stream()

@@ -35,12 +35,16 @@ record WaitingWords(Subject subject) {
             .map(String::valueOf)
             .toList();
     return new AdviceBuilder(
-            "Do not stop "
-                + Subject.few(ids.stream().map(id -> "producer " + id).toList(), "producers")
-                + " to hide the first open records in "
-                + subject.namedPartitions()
-                + ", because that can hide committed records in other partitions. Pause the consumers that must not read aborted records")
-        .brokenAt(" to hide ", "Do not try to hide ")
+            Title.of(
+                    "Do not stop "
+                        + Subject.few(
+                            ids.stream().map(id -> "producer " + id).toList(), "producers"))
+                .tail(
+                    " ",
+                    "Do not try ",
+                    "to hide the first open records in "
+                        + subject.namedPartitions()
+                        + ", because that can hide committed records in other partitions. Pause the consumers that must not read aborted records"))
         .sayIf(
             ids.size() > 1,
             "The producer ids are "
