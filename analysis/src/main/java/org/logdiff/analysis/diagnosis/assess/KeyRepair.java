@@ -1,12 +1,10 @@
 package org.logdiff.analysis.diagnosis.assess;
 
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -37,13 +35,6 @@ public record KeyRepair(
     List<AssessedReplica> eligible,
     boolean areSourcesLikelyRight,
     boolean writesKeys) {
-
-  private static final Set<FindingKind> TRANSACTION_INDEX_FAULTS =
-      EnumSet.of(
-          FindingKind.TRANSACTION_INDEX_MISSING_ENTRY,
-          FindingKind.TRANSACTION_INDEX_UNFOUNDED_ENTRY,
-          FindingKind.TRANSACTION_INDEX_WRONG_ENTRY,
-          FindingKind.DAMAGED_TRANSACTION_INDEX);
 
   /** What a replica needs, from the best source of a rebuild to the worst. */
   private enum Need {
@@ -185,7 +176,7 @@ public record KeyRepair(
   private static boolean differsOnlyIn(Assessment partition, boolean orIndexes) {
     DifferingKeys keys = partition.facts().comparison().differingKeys();
     Predicate<Finding> isOfIndex =
-        each -> orIndexes && TRANSACTION_INDEX_FAULTS.contains(each.kind());
+        each -> orIndexes && KindTable.isFaultOfTransactionIndex(each.kind());
     return partition.findings().stream().anyMatch(isOfIndex.or(KindMeaning::asksWhoIsCorrect))
         && !partition.isMetadataLog()
         && !partition.hasUnreadableReplica()
@@ -221,7 +212,7 @@ public record KeyRepair(
             .anyMatch(
                 each ->
                     replica.name().equals(each.replica())
-                        && TRANSACTION_INDEX_FAULTS.contains(each.kind()))
+                        && KindTable.isFaultOfTransactionIndex(each.kind()))
         || (!own.isEmpty() && (partition.isStopped(replica) || partition.isOutOfSync(replica)))) {
       return Need.REBUILD_FROM_OTHER;
     }

@@ -598,4 +598,16 @@ public record KindTable(
         || event == LifeEvent.LOG_START_MOVED
         || meaning == KindMeaning.GONE_BEFORE_CATCH_UP;
   }
+
+  /** Whether the replica's transaction index gives some transaction the wrong outcome. */
+  static boolean isFaultOfTransactionIndex(FindingKind kind) {
+    return switch (kind) {
+      case TRANSACTION_INDEX_MISSING_ENTRY,
+          TRANSACTION_INDEX_UNFOUNDED_ENTRY,
+          TRANSACTION_INDEX_WRONG_ENTRY,
+          DAMAGED_TRANSACTION_INDEX ->
+          true;
+      default -> false;
+    };
+  }
 }
