@@ -25,9 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Links between the documents lead to files, and to headings, that are there. */
+/** The files, headings and classes that the documents name are there. */
 class DocumentLinksTest {
   private static final Pattern PATH = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
+
+  /** A class in Markdown or Javadoc, as in {@code assess/Assessment}; the group is its path. */
+  private static final Pattern CLASS =
+      Pattern.compile("(?:`|\\{@code[\\s*]+)((?:[a-z]+[/.])*[A-Z][a-z]\\w*)[.`}]");
+
   private static final List<String> SOURCES =
       List.of(
           "format/src/main",
@@ -81,6 +86,37 @@ class DocumentLinksTest {
     }
     assertFalse(named.isEmpty());
     assertEquals(List.of(), named.stream().filter(path -> !Files.exists(Path.of(path))).toList());
+  }
+
+  /** The compiler checks none of these names, so a rename would leave them behind. */
+  @Test
+  void allClassesThatTheDesignNamesExist() throws IOException {
+    List<Path> sources = new ArrayList<>();
+    for (String module : List.of("format", "analysis", "live", "cli")) {
+      for (String part : List.of("main", "test")) {
+        try (Stream<Path> files = Files.walk(Path.of(module, "src", part, "java"))) {
+          files.forEach(sources::add);
+        }
+      }
+    }
+    List<Path> texts = new ArrayList<>(List.of(Path.of("ARCHITECTURE.md")));
+    sources.stream().filter(file -> file.endsWith("package-info.java")).forEach(texts::add);
+    List<String> named = new ArrayList<>();
+    for (Path text : texts) {
+      CLASS
+          .matcher(Files.readString(text))
+          .results()
+          .forEach(name -> named.add(name.group(1).replace('.', '/') + ".java"));
+    }
+
+    assertTrue(named.contains("assess/Assessment.java"), named::toString);
+    assertEquals(
+        List.of(),
+        named.stream()
+            .distinct()
+            .map(Path::of)
+            .filter(name -> sources.stream().noneMatch(file -> file.endsWith(name)))
+            .toList());
   }
 
   private static boolean leadsSomewhere(Path document, String link) throws IOException {
