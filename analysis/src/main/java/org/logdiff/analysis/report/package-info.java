@@ -6,7 +6,9 @@
  * <p>A {@code ComparisonReport} has a {@code PartitionReport} for each partition, and that has a
  * {@code Verdict}, findings and notes. A {@code Finding} is one fault. It has the steps of its
  * proof, each with a {@code Confidence} that says how the step is known, and the places in the
- * files that show it. A {@code NotExamined} note says what could not be examined.
+ * files that show it. A {@code NotExamined} note says what could not be examined. {@code
+ * Finding.certainty} says whether a finding is proven, probable or undecided. A report holds no
+ * steps of the plan.
  *
  * <ul>
  *   <li>The id of a {@code FindingKind} never changes, and each kind has one severity.

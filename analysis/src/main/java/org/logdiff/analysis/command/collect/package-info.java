@@ -11,7 +11,8 @@
  * <ul>
  *   <li>A slim copy is no backup, and has files that make a broker refuse to start on it.
  *   <li>The check and the simulated start need the original bytes, so the copy carries their
- *       results.
+ *       results. Those have records of their own ({@code Stored}), so that a rename in the
+ *       diagnosis changes no format.
  *   <li>Users keep these copies, so every later release must still read them ({@code
  *       ReleasedTest}).
  * </ul>

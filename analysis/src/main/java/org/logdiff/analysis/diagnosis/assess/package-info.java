@@ -3,8 +3,10 @@
  * as {@code PartitionFacts}, and {@code Assessment} gives each replica its {@code ReplicaState}s.
  * The repairs are planned from that assessment.
  *
- * <p>{@code KindTable} says what each kind of finding means. {@code PartitionImage} has the leader,
- * the ISR and the lag of the followers. {@code Election} is the model of the controller, and {@code
+ * <p>{@code KindTable} says what each kind of finding means, and {@code FindingDetail} has the
+ * typed facts of each family of kinds, such as {@code MarkerFacts}. {@code FindingCertainty}
+ * decides where a finding is only probable. {@code PartitionImage} has the leader, the ISR and the
+ * lag of the followers. {@code Election} is the model of the controller, and {@code
  * ElectionForecast} says what the replicas truncate after the next election.
  *
  * <ul>
@@ -13,8 +15,8 @@
  *   <li>Findings that {@code --known} hides still count, and redaction changes only the names.
  *   <li>A plan copies a replica without asking only if it is in {@code Assessment.provenSources},
  *       which is stricter than being correct.
- *   <li>A finding is doubted if the order in which the files were copied can explain it ({@code
- *       CopyDoubts}).
+ *   <li>A finding gets a {@code CopyDoubt} if the way in which the files were copied can explain it
+ *       ({@code CopyDoubts}).
  * </ul>
  *
  * <p>In samples/captured/lost-tombstone, broker 2 is wrong, and brokers 1 and 3 are correct. If

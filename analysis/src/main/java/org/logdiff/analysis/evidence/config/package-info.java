@@ -1,6 +1,7 @@
 /**
  * Works out the settings that a broker went by for a topic, and where each value comes from. {@code
- * ConfigKey} lists the settings that matter here.
+ * ConfigKey} lists the settings that matter here, and {@code NodeFile} has those of the node
+ * itself.
  *
  * <p>The sources are the metadata log, what a running cluster has reported, and the texts of {@code
  * --config}, which {@code ConfigText} reads into a {@code GivenConfig}. {@code TopicConfiguration}

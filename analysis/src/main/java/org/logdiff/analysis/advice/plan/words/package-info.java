@@ -2,7 +2,8 @@
  * The sentences and commands of a plan's steps. {@code PlanWords} turns an action into {@code
  * Advice}, with one class for each family of steps, such as {@code FileWords}. {@code PlanOutline}
  * has the numbers and titles that all views show, and {@code PlanPath} divides the instructions
- * into the main path and the part below the last step.
+ * into the main path and the part below the last step. {@code Remedies} finds the steps for one
+ * finding when a JSON document is written.
  *
  * <ul>
  *   <li>The words of a step do not judge the evidence ({@code OneResultTest}). A part that only
