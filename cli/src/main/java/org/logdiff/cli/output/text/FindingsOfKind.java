@@ -17,6 +17,7 @@ import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.check.start.StartFindings;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
@@ -231,7 +232,7 @@ final class FindingsOfKind implements CauseParagraph {
             || finding.isDoubted(CopyDoubt.Reason.CUT_WHILE_RUNNING);
     return (namesPartition
                 && placed.partition() != null
-                && !finding.summary().startsWith(placed.partition() + ": ")
+                && !StartFindings.namesDirectory(finding, placed.partition())
             ? placed.partition() + ": "
             : "")
         + placed.sentence()

@@ -56,25 +56,41 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     .of(view, hazard));
   }
 
+  /** Null for what is not replayed. */
+  private static FindingKind kindOf(Hazard hazard) {
+    return switch (hazard.cause().result()) {
+      case METADATA_LOST -> FindingKind.QUORUM_LOSES_METADATA;
+      case NO_LEADER -> FindingKind.QUORUM_HAS_NO_LEADER;
+      case DOES_NOT_VOTE -> FindingKind.VOTER_DISK_REPLACED;
+      case UNACCOUNTED -> FindingKind.UNACCOUNTED_RECORDS;
+      case FILES_DISAGREE -> FindingKind.FILES_DISAGREE;
+      case DIRECTORY_DISCARDED -> FindingKind.START_DISCARDS_DIRECTORY;
+      case BELOW_HIGH_WATERMARK -> FindingKind.HIGH_WATERMARK_BEYOND_LOG_END;
+      case BELOW_RECOVERY_POINT -> FindingKind.RECOVERY_POINT_BEYOND_LOG_END;
+      case RECORDS_LOST -> FindingKind.START_LOSES_RECORDS;
+      case PROCESS_ENDS -> FindingKind.BROKER_DOES_NOT_START;
+      case LOG_DIR_OFFLINE -> FindingKind.LOG_DIR_GOES_OFFLINE;
+      case RECORDS_SET_ASIDE -> FindingKind.STRAY_HOLDS_RECORDS;
+      case KEPT_FOR_EVER -> FindingKind.FUTURE_TIMESTAMP;
+      case NOT_REPLAYED -> null;
+    };
+  }
+
+  /**
+   * Whether this class has made the finding of a hazard of the partition's whole directory, so that
+   * its summary begins with that name. A finding about a file can carry a hazard too.
+   */
+  public static boolean namesDirectory(Finding finding, String partition) {
+    Hazard hazard = finding.detail().hazard();
+    return hazard != null
+        && finding.kind() == kindOf(hazard)
+        && hazard.invariant() == null
+        && hazard.path().endsWith(partition);
+  }
+
   /** Empty for what is not replayed. */
   public Optional<Finding> of(EvidenceView view, Hazard hazard) {
-    FindingKind kind =
-        switch (hazard.cause().result()) {
-          case METADATA_LOST -> FindingKind.QUORUM_LOSES_METADATA;
-          case NO_LEADER -> FindingKind.QUORUM_HAS_NO_LEADER;
-          case DOES_NOT_VOTE -> FindingKind.VOTER_DISK_REPLACED;
-          case UNACCOUNTED -> FindingKind.UNACCOUNTED_RECORDS;
-          case FILES_DISAGREE -> FindingKind.FILES_DISAGREE;
-          case DIRECTORY_DISCARDED -> FindingKind.START_DISCARDS_DIRECTORY;
-          case BELOW_HIGH_WATERMARK -> FindingKind.HIGH_WATERMARK_BEYOND_LOG_END;
-          case BELOW_RECOVERY_POINT -> FindingKind.RECOVERY_POINT_BEYOND_LOG_END;
-          case RECORDS_LOST -> FindingKind.START_LOSES_RECORDS;
-          case PROCESS_ENDS -> FindingKind.BROKER_DOES_NOT_START;
-          case LOG_DIR_OFFLINE -> FindingKind.LOG_DIR_GOES_OFFLINE;
-          case RECORDS_SET_ASIDE -> FindingKind.STRAY_HOLDS_RECORDS;
-          case KEPT_FOR_EVER -> FindingKind.FUTURE_TIMESTAMP;
-          case NOT_REPLAYED -> null;
-        };
+    FindingKind kind = kindOf(hazard);
     if (kind == null) {
       return Optional.empty();
     }
