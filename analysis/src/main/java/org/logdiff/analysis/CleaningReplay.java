@@ -113,7 +113,6 @@ public final class CleaningReplay {
   }
 
   /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
   public static CleaningReport run(
       EvidenceView view,
       CleaningRequest request,

@@ -89,7 +89,6 @@ public final class ClusterComparison {
    * @param notes why not; a report has its own
    * @param result internal: the assessment and the plan that belong to the report
    */
-  @SuppressWarnings("exports")
   public record Outcome(
       TopicPartition partition,
       Optional<PartitionReport> report,

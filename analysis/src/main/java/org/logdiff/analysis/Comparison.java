@@ -52,14 +52,12 @@ public final class Comparison {
    * The report of {@link #run}, with only the examples of each loss, and with the assessments and
    * the plan.
    */
-  @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return result(view, request, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }
 
   /** Compares some partitions for another command, and returns their assessments by name. */
-  @SuppressWarnings("exports")
   public static Map<String, Assessment> assessments(
       EvidenceView view,
       List<List<Path>> directories,
@@ -77,14 +75,12 @@ public final class Comparison {
   }
 
   /** The same for replicas that are never all on the disk at once. */
-  @SuppressWarnings("exports")
   public static ComparisonInParts<ComparisonReport> inParts(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return new PartwiseComparison<>(view, request, progress, Sequel.NONE, result -> result);
   }
 
   /** The result of a report that was changed, for example by redaction. */
-  @SuppressWarnings("exports")
   public static Result<ComparisonReport> resultOf(EvidenceView view, ComparisonReport report) {
     return resultOf(
         report,
@@ -157,7 +153,6 @@ public final class Comparison {
   /**
    * Runs the first stage of a comparison whose verdict does not wait for each lost key's finding.
    */
-  @SuppressWarnings("exports")
   public static StagedComparison<Progress> inStages(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return ComparisonStages.begin(view, request, progress);

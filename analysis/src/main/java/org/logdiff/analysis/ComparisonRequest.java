@@ -35,7 +35,6 @@ import org.logdiff.analysis.evidence.replica.request.BrokerNames;
  * @param excludedTopicGlobs the topics that are not compared, even if they are selected. Kafka's
  *     internal topics are still read as evidence about the others
  */
-@SuppressWarnings("exports")
 public record ComparisonRequest(
     List<List<Path>> directories,
     List<String> partitions,

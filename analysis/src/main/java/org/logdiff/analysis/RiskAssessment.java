@@ -64,7 +64,6 @@ public final class RiskAssessment {
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
-  @SuppressWarnings("exports")
   public static Result<RiskReport> result(
       EvidenceView view, RiskRequest request, Progress progress) {
     return result(view, request, progress, ParallelWalk.CHUNK_BYTES);
@@ -76,7 +75,6 @@ public final class RiskAssessment {
   }
 
   /** The result of a report that was changed, for example by redaction. */
-  @SuppressWarnings("exports")
   public static Result<RiskReport> resultOf(EvidenceView view, RiskReport report) {
     return Results.of(
         report,
@@ -112,7 +110,6 @@ public final class RiskAssessment {
    * @param clock gives the time to speak about, in place of the request's: for each partition, and
    *     at last for the report
    */
-  @SuppressWarnings("exports")
   public static ComparisonInParts<RiskReport> inParts(
       EvidenceView view, RiskRequest request, LongSupplier clock, Progress progress) {
     RiskAssessment assessment = new RiskAssessment(view, request, clock, progress);

@@ -101,7 +101,6 @@ public final class TransactionListing {
    *
    * @hidden takes a type that is not exported
    */
-  @SuppressWarnings("exports")
   public static TransactionsReport run(
       TransactionsRequest request, OtherBrokers others, Progress progress) {
     try (EvidenceView view = EvidenceView.shared().newRun()) {
@@ -110,7 +109,6 @@ public final class TransactionListing {
   }
 
   /** The same in the view of a run, and with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
   public static TransactionsReport run(
       EvidenceView view,
       TransactionsRequest request,
@@ -121,7 +119,6 @@ public final class TransactionListing {
   }
 
   /** Surveys the transactions in some directories, and adds the markers that replicas lack. */
-  @SuppressWarnings("exports")
   public static SurveyReport survey(EvidenceView view, SurveyRequest request, Progress progress) {
     TransactionSurvey survey = new TransactionSurvey(LogDirectory.keepingListings(view), request);
     survey.read(request.directories(), progress::advanced);

@@ -57,7 +57,6 @@ public final class WholeTransactions {
   }
 
   /** The same in the view of a run, and with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
   public static WholeTransactionsReport run(
       EvidenceView view,
       List<List<Path>> directories,

@@ -16,7 +16,6 @@ import org.logdiff.analysis.report.ReplicaSummary;
  * @param findingsNotListed how many more there are
  * @param placement for logdiff's own planning; its type is not exported
  */
-@SuppressWarnings("exports")
 public record CheckedPartition(
     String partition,
     String topicId,

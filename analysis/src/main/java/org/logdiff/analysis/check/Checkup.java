@@ -85,7 +85,6 @@ public final class Checkup {
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
-  @SuppressWarnings("exports")
   public static Result<CheckReport> result(CheckRequest request, Progress progress) {
     try (EvidenceView view = EvidenceView.shared().newRun()) {
       return result(view, request, BrokerNames.STORED, progress);
@@ -93,14 +92,12 @@ public final class Checkup {
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
-  @SuppressWarnings("exports")
   public static Result<CheckReport> result(
       EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
     return new Checkup(view, request, names, progress).run();
   }
 
   /** Checks the logs that a broker will serve, and returns the results by partition directory. */
-  @SuppressWarnings("exports")
   public static Map<Path, CheckedLog> ofLogsToServe(
       EvidenceView view,
       List<Path> logDirs,
@@ -113,7 +110,6 @@ public final class Checkup {
   }
 
   /** The result of a report that was changed, for example by redaction. */
-  @SuppressWarnings("exports")
   public static Result<CheckReport> resultOf(EvidenceView view, CheckReport report) {
     return Results.of(
         report,

@@ -32,7 +32,6 @@ import org.logdiff.analysis.evidence.bulk.LazyList;
  * @param fault the most likely cause as data; null if it implies no event in a replica's life
  * @param detail for logdiff's own planning; its type is not exported
  */
-@SuppressWarnings("exports")
 public record Finding(
     FindingKind kind,
     String fingerprint,

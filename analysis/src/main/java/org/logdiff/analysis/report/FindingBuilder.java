@@ -138,7 +138,6 @@ public final class FindingBuilder {
   }
 
   /** For logdiff's own planning. */
-  @SuppressWarnings("exports")
   public FindingBuilder detail(FindingDetail known) {
     detail = known;
     return this;

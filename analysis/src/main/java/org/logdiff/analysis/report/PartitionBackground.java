@@ -26,7 +26,6 @@ import org.logdiff.analysis.evidence.bulk.LazyList;
  * @param quorum of {@code __cluster_metadata-0}, each node's part in it; else empty
  * @param differingKeys the keys on which consumers of the replicas disagree
  */
-@SuppressWarnings("exports")
 public record PartitionBackground(
     List<Finding> knownFindings,
     List<GroupStanding> readers,

@@ -51,7 +51,6 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
   }
 
   /** The same, with brokers named as the command line names them. */
-  @SuppressWarnings("exports")
   public static HeldReplicas of(
       EvidenceView view, List<List<Path>> directories, BrokerNames names) {
     RequestResolver resolver = new RequestResolver(view, directories, names);

@@ -132,7 +132,6 @@ public final class CleanerReplay {
    * @throws IOException if the medium fails
    * @hidden returns a type that is not exported
    */
-  @SuppressWarnings("exports")
   public static Forecasts forecasts(LogState log, CleanerConfig config, long nowMs)
       throws IOException {
     return new RecordForecasts(log, config, nowMs);

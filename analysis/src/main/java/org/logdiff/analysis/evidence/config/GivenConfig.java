@@ -248,7 +248,6 @@ public final class GivenConfig implements Serializable {
   /**
    * The same without the descriptions of other clusters and topics, which {@link #foreign} names.
    */
-  @SuppressWarnings("exports")
   public GivenConfig checkedAgainst(ReplicaIdentities replicas) {
     List<GivenText> fitting = new ArrayList<>();
     List<ForeignDescription> found = new ArrayList<>();

@@ -98,7 +98,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** What the callers so far could have learnt from further partitions of the topic. */
-  @SuppressWarnings("exports")
   public StateQuestions openQuestions() {
     return topic.openQuestions();
   }
@@ -118,7 +117,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** By the number of each partition of the topic that a log dir has. */
-  @SuppressWarnings("exports")
   public Map<Integer, StateCoverage> coverage() {
     return Collections.unmodifiableMap(topic.coverage());
   }
@@ -178,7 +176,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** The coordinator's side of an alignment with a producer's batches in a partition. */
-  @SuppressWarnings("exports")
   public List<LoggedTransaction> sequenceOf(long producerId, TopicPartition partition) {
     ProducerHistory history = history(producerId);
     return history == null ? TransactionSequence.UNKNOWN : history.sequenceIn(partition);
@@ -247,7 +244,6 @@ public final class TransactionCoordinatorLog {
   }
 
   /** The same for a caller that knows the data's neighbours in the partition. */
-  @SuppressWarnings("exports")
   public Optional<CoordinatorOutcome> outcomeOf(
       long producerId,
       DataInLog data,

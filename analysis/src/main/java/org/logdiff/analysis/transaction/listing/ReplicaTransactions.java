@@ -36,7 +36,6 @@ public record ReplicaTransactions(
    * @param notes takes what was not decoded
    * @throws IOException if the medium fails
    */
-  @SuppressWarnings("exports")
   public static ReplicaTransactions of(
       Replica replica,
       TransactionFilter filter,

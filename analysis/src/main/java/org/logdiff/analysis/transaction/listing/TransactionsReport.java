@@ -20,7 +20,6 @@ import org.logdiff.analysis.report.NotExamined;
  * @param placement for logdiff's own planning; its type is not exported
  * @param fates for logdiff's own output; its type is not exported
  */
-@SuppressWarnings("exports")
 public record TransactionsReport(
     Optional<String> partition,
     Optional<ListedReplica> replica,

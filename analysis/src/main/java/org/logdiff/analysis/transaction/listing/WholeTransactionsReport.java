@@ -11,7 +11,6 @@ import org.logdiff.analysis.report.NotExamined;
  * @param failures what was asked for and could not be done
  * @param fates for logdiff's own output; its type is not exported
  */
-@SuppressWarnings("exports")
 public record WholeTransactionsReport(
     List<WholeTransaction> transactions,
     long notListed,
