@@ -35,6 +35,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.command.export.Export;
 import org.logdiff.analysis.command.export.ExportReport;
 import org.logdiff.analysis.command.export.ExportRequest;
@@ -493,13 +494,13 @@ class ClusterFetchTest {
     brokers.addresses.remove(4);
     brokers.settings.put(
         topic, new FetchManifest.Settings(Map.of("min.insync.replicas", "4"), Map.of()));
-    String findings =
-        firstRead(new PartitionSelection(List.of("foo-0"), List.of()))
-            .partitions()
-            .get(0)
-            .findings()
-            .toString();
-    assertTrue(findings.contains("Bring broker 4 back into the ISR of " + topic), findings);
+    Plan plan =
+        Comparison.resultOf(
+                EvidenceView.shared(),
+                firstRead(new PartitionSelection(List.of("foo-0"), List.of())))
+            .plan();
+    String steps = plan.actions().stream().map(PlanWords::of).toList().toString();
+    assertTrue(steps.contains("Bring broker 4 back into the ISR of " + topic), steps);
   }
 
   /** A running broker has truncated its diverged tail, so those samples cannot be served. */
