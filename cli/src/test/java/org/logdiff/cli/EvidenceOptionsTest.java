@@ -202,7 +202,8 @@ class EvidenceOptionsTest {
     assertEquals(1, Program.run(test.console, arguments.toArray(String[]::new)), test.err());
     JsonNode document = document(test.out());
     assertEquals(1, document.at("/partitions").size());
-    assertEquals(1, document.at("/notExamined").size());
+    // The second note says that the wrong broker has partitions that were not compared.
+    assertEquals(2, document.at("/notExamined").size());
     assertEquals(1, document.at("/failures").size());
     assertTrue(document.at("/run/user").isNull() && document.at("/run/host").isNull());
     assertEquals("node-2", document.at(FINDING + "/replica").asText());

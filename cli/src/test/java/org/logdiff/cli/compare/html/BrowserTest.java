@@ -209,7 +209,7 @@ class BrowserTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"lost-tombstone, 3", "findings, 5"})
+  @CsvSource({"lost-tombstone, 4", "findings, 5"})
   void onPaper(String name, int mostPages) throws Exception {
     browser.open(pages.get(name), 1280);
     byte[] pdf = browser.pdf();

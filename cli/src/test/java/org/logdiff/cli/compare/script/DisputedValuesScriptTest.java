@@ -167,17 +167,20 @@ class DisputedValuesScriptTest {
 
   @Test
   void aDryRunShowsTheKeysAndSavesNothing() throws Exception {
+    log.append("größer", "proves that a list has kept the letters of a disputed key");
+    writeScript();
     tools.run("script", "").ends(0, "    foo-0: third");
     tools
         .run("script", "none\n", SERVER)
         .ends(0, "    foo-0: third", "It would write the keys", "ask for the decisions");
     assertEquals(List.of(), cluster.changes);
     assertEquals(0, calls("logdiff"));
-    Path list = Files.writeString(tools.file("list"), "everywhere\nlater\nEND\n");
+    String live = "everywhere\nlater\ngrößer\n";
+    Path list = Files.writeString(tools.file("list"), live + "END\n");
     tools
         .run("script", "", "--decisions", list.toString(), SERVER)
         .ends(0, "second: consumers get the value of offset 2 today");
-    Files.writeString(list, "everywhere\nlater\nSECOND\nEND\n");
+    Files.writeString(list, live + "SECOND\nEND\n");
     tools
         .run("script", "", "--decisions", list.toString(), SERVER)
         .ends(1, "would stop here: the answer leaves keys undecided")
@@ -323,7 +326,7 @@ class DisputedValuesScriptTest {
 
   /** Two missed tombstones are no more likely than one unclean election. */
   @Test
-  void withoutALikeliestCauseTheLeadershipMovesOnlyAfterTheAnswer() throws Exception {
+  void aValueThatOneReplicaLacksIsRemovedOnlyAfterTheAnswerForItsKey() throws Exception {
     brokers.deleteTopic("foo");
     topic = brokers.createTopic("foo", 1);
     log = topic.partitions().get(0);
@@ -333,9 +336,15 @@ class DisputedValuesScriptTest {
     log.skipOffset();
     log.append("later", "kept");
     writeScript();
-    execute("some\n").ends(1, QUESTION);
+    execute("none\n").ends(1, BY_HAND).never(QUESTION);
     assertEquals(List.of("configure foo"), cluster.changes);
-    execute("none\n").ends(0, "is carried out");
+    Path table = files(".*\\.csv").get(0);
+    Files.writeString(
+        table,
+        Files.readString(table)
+            .replace(",,,foo,0,disputed", ",delete,,foo,0,disputed")
+            .replace(",,,foo,0,later", ",keep,,foo,0,later"));
+    execute(table + "\napprove\n").ends(0, "is carried out");
     assertEquals(
         "[reassign 1,2,3, elect, reassign 1,3, reassign 1,2,3, reassign 1,2, reassign 1,2,3]",
         cluster.changes.subList(1, 7).toString());
