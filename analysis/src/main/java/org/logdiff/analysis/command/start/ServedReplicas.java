@@ -19,7 +19,6 @@ import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
-import org.logdiff.analysis.diagnosis.check.start.HazardWords;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -211,12 +210,7 @@ final class ServedReplicas {
       return finding;
     }
     if (damage.stream().anyMatch(error -> error.kind() == FindingKind.OFFSET_INDEX_WRONG_ENTRY)) {
-      return finding.withSummary(
-          finding
-              .summary()
-              .replace(
-                  HazardWords.FETCHES_AGAIN,
-                  "the broker cannot fetch them again until its offset index is rebuilt"));
+      return finding.withSummary(finding.summary() + " only after its offset index is rebuilt");
     }
     return unread.contains(partition)
         ? finding.withSummary(finding.summary() + " if its indexes are intact")

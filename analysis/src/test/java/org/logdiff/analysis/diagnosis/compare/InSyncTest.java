@@ -38,7 +38,7 @@ class InSyncTest {
     String tombstone = "missed a tombstone, and still has the deleted value (offset 0)";
     assertEquals("kafka2 " + tombstone, foundIfAwayFrom(writtenMs, writtenMs + 50 * MINUTE_MS));
     assertEquals(
-        "kafka2 missed a tombstone or transaction marker; most likely it " + tombstone,
+        "kafka2 missed a tombstone or transaction marker; most likely kafka2 " + tombstone,
         foundIfAwayFrom(writtenMs, writtenMs));
   }
 

@@ -9,8 +9,6 @@ public final class HazardWords {
   private static final String NEVER_HAD =
       ". The metadata log has never had these topics: it was recreated, belongs to another cluster, or they were not migrated from ZooKeeper";
 
-  public static final String FETCHES_AGAIN = "as a follower, the broker fetches them again";
-
   private HazardWords() {}
 
   private static String setAside(Hazard hazard) {
@@ -105,7 +103,7 @@ public final class HazardWords {
               + offsets
               + ", which may have been committed. As the leader, this broker would use these offsets again";
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
-          "the log has lost " + offsets + "; " + FETCHES_AGAIN;
+          "the log has lost " + offsets + "; as a follower, the broker fetches them again";
       case INDEX_HIDES_END ->
           "this index is wrong, so the broker does not see "
               + offsets

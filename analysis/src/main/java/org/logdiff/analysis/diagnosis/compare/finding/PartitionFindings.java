@@ -243,17 +243,10 @@ public final class PartitionFindings {
    * Where the files fit a tombstone as well as a marker, the finding's sentence begins with both.
    */
   private static Finding withChoice(Finding finding) {
-    Optional<String> choice = MissedKinds.choice(finding);
-    if (choice.isEmpty()) {
-      return finding;
-    }
-    String replica = finding.replica();
-    String likeliest =
-        finding.summary().startsWith(replica + " ")
-            ? "it" + finding.summary().substring(replica.length())
-            : finding.summary();
-    return finding.withSummary(
-        replica + " missed a " + choice.get() + "; most likely " + likeliest);
+    return MissedKinds.choice(finding)
+        .map(kinds -> finding.replica() + " missed a " + kinds + "; most likely ")
+        .map(both -> finding.withSummary(both + finding.summary()))
+        .orElse(finding);
   }
 
   private Finding withObservations(Finding finding) {
