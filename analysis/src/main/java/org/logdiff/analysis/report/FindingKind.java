@@ -89,7 +89,8 @@ public enum FindingKind {
   START_SKIPS_MARKER("start-skips-marker", Severity.WARNING),
   RECORDS_LOST_IN_ELECTION("records-lost-in-election", Severity.ERROR),
   MISSING_BEGINNING("missing-beginning", Severity.ERROR),
-  POSSIBLY_MISSING_BEGINNING("possibly-missing-beginning", Severity.WARNING);
+  POSSIBLY_MISSING_BEGINNING("possibly-missing-beginning", Severity.WARNING),
+  VALUE_OUTLIVES_TOMBSTONE("value-outlives-tombstone", Severity.ERROR);
 
   private final String id;
   private final Severity severity;

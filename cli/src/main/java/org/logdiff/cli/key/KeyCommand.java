@@ -375,8 +375,16 @@ public final class KeyCommand extends ConsoleCommand {
                 new MisdirectedScript(tool(), MisdirectionWords::of)
                     .render(diagnosis.answers(), script));
     return (written && search.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
+        .and(statusOfReturningKeys(diagnosis))
         .and(search.gaps().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED)
         .code();
+  }
+
+  private static ExitStatus statusOfReturningKeys(KeyDiagnosis diagnosis) {
+    return diagnosis.answers().stream()
+        .flatMap(answer -> answer.subject().returns().stream())
+        .map(each -> each.isOnlyPossible() ? ExitStatus.UNDETERMINED : ExitStatus.ERROR_FOUND)
+        .reduce(ExitStatus.CLEAN, ExitStatus::and);
   }
 
   private KeyDisclosure keys() {

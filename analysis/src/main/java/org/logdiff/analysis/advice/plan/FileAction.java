@@ -40,7 +40,8 @@ public enum FileAction implements ActionType {
   SALVAGE,
   MOVE_PRODUCER_SNAPSHOT,
   REBUILD_INDEXES,
-  REBUILD_LEADER_EPOCHS;
+  REBUILD_LEADER_EPOCHS,
+  RESET_CLEANER_CHECKPOINT;
 
   @Override
   public Phase phase() {

@@ -24,6 +24,7 @@ import static org.logdiff.analysis.advice.plan.FileAction.REBUILD_LEADER_EPOCHS;
 import static org.logdiff.analysis.advice.plan.FileAction.RECREATE_TOPICS;
 import static org.logdiff.analysis.advice.plan.FileAction.REPLACE_METADATA_LOG;
 import static org.logdiff.analysis.advice.plan.FileAction.REPLACE_METADATA_SNAPSHOT;
+import static org.logdiff.analysis.advice.plan.FileAction.RESET_CLEANER_CHECKPOINT;
 import static org.logdiff.analysis.advice.plan.FileAction.RESTORE_MISSING_FILES;
 import static org.logdiff.analysis.advice.plan.FileAction.RESTORE_QUORUM;
 import static org.logdiff.analysis.advice.plan.FileAction.RESTORE_STRAY_DIRECTORY;
@@ -303,6 +304,11 @@ final class FindingActions {
       if (replica == null || isReplaced(replica, type)) {
         return;
       }
+      if (type == RESET_CLEANER_CHECKPOINT && !isDown(replica)) {
+        // The step restarts its broker itself, once any other replica is repaired and can lead.
+        actions.add(type, replica, one).in(Phase.WRITE);
+        return;
+      }
       actions
           .add(type, replica, one)
           .of(filesOf(type, finding))
@@ -315,6 +321,10 @@ final class FindingActions {
     } else if (replica != null || type != KEEP_STOPPED) {
       hurry(type, actions.add(type, isOfPartition(type) ? null : replica, one), finding.detail());
     }
+  }
+
+  private boolean isDown(AssessedReplica replica) {
+    return assessment.isStopped(replica) || assessment.isAboutToStart(replica);
   }
 
   void rebuildLeaderEpochs(AssessedReplica replica, Finding finding) {
@@ -360,6 +370,7 @@ final class FindingActions {
     return (type == REBUILD_INDEXES
             || type == REBUILD_LEADER_EPOCHS
             || type == MOVE_PRODUCER_SNAPSHOT
+            || type == RESET_CLEANER_CHECKPOINT
             || type == REPLACE_METADATA_SNAPSHOT)
         && (isRebuilt(replica)
             || actions.has(SALVAGE, replica)
@@ -462,6 +473,8 @@ final class FindingActions {
           finding.detail().logStart().wasRetentionRaised()
               ? List.of(Note.EXPORT_BEGINNING)
               : List.of(Note.AVOID_ELECTIONS, Note.CONFIRM_LOG_STARTS, Note.EXPORT_BEGINNING);
+      case VALUE_OUTLIVES_TOMBSTONE ->
+          finding.mayBeOfIncompleteCopy() ? List.of(COPY_AGAIN) : List.of(RESET_CLEANER_CHECKPOINT);
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
       // After a mere kill of all brokers, nothing is lost.
       case LAST_KNOWN_LEADER_ELECTED -> List.of();

@@ -89,6 +89,7 @@ final class PartitionPlanner {
         ofPartition();
       }
       ofNeededRecords();
+      ofOutlivingValues();
       ofFindings.addAll(finding -> !(awaitsNewCopy && isTorn(finding)));
     }
     assessment.replicas().stream()
@@ -410,6 +411,14 @@ final class PartitionPlanner {
 
   private static boolean isOfValues(Finding finding) {
     return finding.key() != null || KindMeaning.of(finding).isWorsenedByCompaction();
+  }
+
+  /** Row "value outlives tombstone". The pause keeps the tombstones until the repair is done. */
+  private void ofOutlivingValues() {
+    List<Finding> outliving = assessment.findings(FindingKind.VALUE_OUTLIVES_TOMBSTONE);
+    if (!outliving.isEmpty()) {
+      pause(outliving);
+    }
   }
 
   /** Row "lagging replica": what a replica that is behind still gets if it is back in time. */

@@ -129,7 +129,9 @@ final class DeletionJudge {
   }
 
   private static Optional<KeyCause> withoutValue(StoredKey stored) {
-    if (stored.uncommitted().filter(write -> !write.isTombstone()).isPresent()) {
+    if (!stored.returns().isEmpty()) {
+      return Optional.of(KeyCause.VALUE_OUTLIVES_TOMBSTONE);
+    } else if (stored.uncommitted().filter(write -> !write.isTombstone()).isPresent()) {
       return Optional.of(KeyCause.UNCOMMITTED_VALUE);
     } else if (stored.deletedValueOn().isEmpty()) {
       return stored.tombstone().map(any -> KeyCause.DELETED);

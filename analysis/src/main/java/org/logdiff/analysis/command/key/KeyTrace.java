@@ -19,6 +19,9 @@ final class KeyTrace {
   /** Null unless the key is that of a group's committed offset. */
   CommitTrail commits;
 
+  /** Null unless the value will outlive the tombstone. */
+  StoredKey.Return comesBack;
+
   long earliestMs = Long.MAX_VALUE;
 
   KeyTrace(KeyForm key) {

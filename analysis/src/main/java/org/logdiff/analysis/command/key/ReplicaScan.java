@@ -1,5 +1,6 @@
 package org.logdiff.analysis.command.key;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.diagnosis.cleaner.outliving.PassedTombstones;
 import org.logdiff.analysis.diagnosis.transaction.InheritedTransactions;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
@@ -161,6 +163,23 @@ final class ReplicaScan implements BatchWalk.Visitor {
                 .min()
                 .orElse(replica.logEndOffset()));
     open.values().forEach(transaction -> end(transaction, Outcome.OPEN));
+  }
+
+  /** After {@link #finish}, while the replica is open. */
+  void noteReturningKeys(PassedTombstones passed) throws IOException {
+    for (KeyTrace trace : traces.values()) {
+      Write last = trace.latest();
+      if (trace.value != null
+          && last.isTombstone()
+          && passed.includes(last.offset(), last.deleteHorizonMs().isPresent())) {
+        trace.comesBack =
+            new StoredKey.Return(
+                replica.name(),
+                passed.expiry(last.deleteHorizonMs()),
+                passed.mayBeOfTornCopy(last.offset(), last.timestampMs(), last.deleteHorizonMs())
+                    || passed.mayRetentionComeFirst());
+      }
+    }
   }
 
   Optional<KeyTrace> trace(Bytes key) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.inspect.Explained.Outcome;
@@ -21,6 +22,7 @@ import org.logdiff.format.TopicPartition;
  * @param uncommitted the last record after both that is aborted or in an open transaction
  * @param servedBy the value that each replica serves, without the replicas that are only behind
  * @param deletedValueOn the replicas that still have a value before the tombstone
+ * @param returns the replicas on which that value will outlive the tombstone
  * @param isStable whether the latest record is below the last stable offset
  * @param stops the replicas whose read_committed consumers do not reach the latest record
  * @param earliestMs the lowest timestamp of its records
@@ -34,6 +36,7 @@ public record StoredKey(
     Optional<Write> uncommitted,
     Map<String, Optional<Write>> servedBy,
     List<String> deletedValueOn,
+    List<Return> returns,
     boolean isStable,
     List<Stop> stops,
     long earliestMs,
@@ -43,6 +46,12 @@ public record StoredKey(
    * @param mayBeLag whether the replica may only have yet to fetch the marker
    */
   public record Stop(String replica, long lastStableOffset, boolean mayBeLag) {}
+
+  /**
+   * @param when the end of a sentence
+   * @param isOnlyPossible whether the copy may be torn, or retention may delete the value first
+   */
+  public record Return(String replica, String when, boolean isOnlyPossible) {}
 
   static StoredKey of(
       TopicPartition partition, KeyForm key, List<ReplicaScan> scans, Optional<ShortIsr> shortIsr) {
@@ -80,6 +89,7 @@ public record StoredKey(
         traces.keySet().stream()
             .filter(name -> value == null && traces.get(name).value != null)
             .toList(),
+        traces.values().stream().flatMap(trace -> Stream.ofNullable(trace.comesBack)).toList(),
         latest == null || latest.offset() < longest.lastStableOffset,
         scans.stream()
             .filter(

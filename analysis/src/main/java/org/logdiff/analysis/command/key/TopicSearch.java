@@ -19,6 +19,7 @@ import org.logdiff.analysis.diagnosis.cleaner.LogStateReader;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
+import org.logdiff.analysis.diagnosis.cleaner.outliving.PassedTombstones;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
@@ -119,6 +120,7 @@ final class TopicSearch {
                   });
           boolean isReadable = walk(source, replica, scan);
           scan.finish();
+          scan.noteReturningKeys(new PassedTombstones(replica, configuration));
           scans.put(source, scan);
           identify(source);
           explain(scan, isReadable, others(source, sources), obstacles, laterRetention);

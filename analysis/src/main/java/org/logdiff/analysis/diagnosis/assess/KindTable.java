@@ -337,6 +337,15 @@ public record KindTable(
               NO_EVENT,
               Consequence.RECORDS_DEPEND_ON_LEADER,
               FollowUp.NONE);
+      case VALUE_OUTLIVES_TOMBSTONE ->
+          new KindTable(
+              Verdict.INCONSISTENT,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.DELETED_KEYS_COME_BACK,
+              FollowUp.NONE);
       case STALLED_CLEANER ->
           new KindTable(
               Verdict.CONSISTENT,

@@ -189,7 +189,8 @@ public final class ReplicaStates {
               finding.detail().divergence().is(DivergenceFacts.Type.AWAITS_ELECTION)
                   ? null
                   : ReplicaState.DIVERGED_TAIL;
-          case NONE -> null;
+          case NONE ->
+              finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE ? ReplicaState.WRONG : null;
         };
     if (state != null) {
       of(replica).add(state);

@@ -26,6 +26,7 @@ import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
 import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
 import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
 import org.logdiff.analysis.diagnosis.check.start.StartFindings;
+import org.logdiff.analysis.diagnosis.cleaner.outliving.OutlivingFinding;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
@@ -39,6 +40,7 @@ import org.logdiff.analysis.evidence.replica.ReplicaOpener;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.replica.ReplicaSummaries;
 import org.logdiff.analysis.evidence.replica.UnknownEvidence;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.walk.SpareThreads;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.report.CopyDoubt;
@@ -50,6 +52,9 @@ import org.logdiff.format.layout.PartitionDirectory;
 
 /** Checks one replica of one partition. */
 final class PartitionCheckup {
+  /** The budget is that of one replica. All checks use the same pages again. */
+  private static final PagePool KEY_MEMORY = new PagePool(32 << 20);
+
   private final CheckTarget target;
   private final CheckLevel level;
   private final Coordinator coordinator;
@@ -135,6 +140,11 @@ final class PartitionCheckup {
       checks.add(bytes);
       ReplicaWalk walk = new ReplicaWalk(replica, checks, level != CheckLevel.QUICK, spare);
       walk.tell(done -> progress.done(done, replica.sizeBytes()));
+      if (target.isWhole() && level != CheckLevel.QUICK) {
+        new OutlivingFinding(replica, configuration, Optional.empty())
+            .find(context.partition(), topicId, KEY_MEMORY)
+            .ifPresent(findings::add);
+      }
       notes.removeIf(note -> isTold(note, damaged));
       notes.addAll(damaged.notes(replica.name()));
       notes.addAll(unread.notes());

@@ -107,6 +107,45 @@ public enum Copying {
     return replica.copy().hasFileTimes() || replica.inventory().has(EvidenceKind.FILE_TIMES);
   }
 
+  /**
+   * Whether the closed segments were copied after the last pass that the cleaner's checkpoint tells
+   * of, so that they show the result of that pass.
+   *
+   * @param pausedMs since when compaction has been paused; {@code Long.MAX_VALUE} if it is not
+   */
+  public static boolean areSegmentsAfterLastPass(Replica replica, long pausedMs) {
+    BrokerCopy copy = replica.copy();
+    if (copy.reason() == BrokerCopy.Reason.READ_IN_PLACE || of(copy) == RULED_OUT) {
+      return true;
+    }
+    long checkpointMs = cleanerCheckpointMs(replica);
+    long firstMs = modifiedMs(replica.view(), replica.segments().get(0).log().path());
+    // A pass that has begun goes on during a pause.
+    return (checkpointMs < firstMs - SAME_TIME_MS && replica.slim().isEmpty())
+        || pausedMs < firstMs - (hasFileTimes(replica) ? SAME_TIME_MS : BrokerCopy.ONE_COPYING_MS)
+        || (copy.hasFileTimes()
+            && Math.min(checkpointMs, pausedMs) < copy.fromMs() - BrokerCopy.ONE_COPYING_MS);
+  }
+
+  /** {@code Long.MAX_VALUE} if unknown. */
+  public static long cleanerCheckpointMs(Replica replica) {
+    long ms =
+        modifiedMs(
+            replica.view(),
+            replica.directory().resolveSibling(OffsetCheckpoint.Kind.CLEANER.fileName()));
+    return ms < 0 ? Long.MAX_VALUE : ms;
+  }
+
+  /**
+   * When the broker last appended to the segment with an offset, which the cleaner preserves; -1 if
+   * the copy has not kept the files' times.
+   */
+  public static long lastAppendMs(Replica replica, long offset) {
+    return hasFileTimes(replica)
+        ? modifiedMs(replica.view(), replica.segments().get(replica.segmentOf(offset)).log().path())
+        : -1;
+  }
+
   /** For a difference that any running broker can cause. */
   public static Copying of(BrokerCopy copy) {
     return copy.wasRunning() ? EXPLAINS : copy.mayHaveRun() ? MAY_EXPLAIN : RULED_OUT;

@@ -65,6 +65,7 @@ public final class AnswerWords {
           case TOMBSTONE_IN_OPEN_TRANSACTION -> open();
           case EMPTY_VALUE -> notATombstone("an empty value");
           case NULL_AS_VALUE -> notATombstone("a value that spells out null");
+          case VALUE_OUTLIVES_TOMBSTONE -> outlives();
           case WRITTEN_AGAIN -> writtenAgain();
           case OTHER_VALUE_DELETED -> otherValueDeleted();
           case UNCOMMITTED_VALUE -> uncommittedValue();
@@ -302,6 +303,23 @@ public final class AnswerWords {
     answer.advise("Find out whether waiting helps:", txns("--open"));
     return "Consumers with read_committed do not get the tombstone at %s yet, because an earlier transaction in that partition is still open."
         .formatted(at(subject, tombstone()));
+  }
+
+  private String outlives() {
+    List<StoredKey.Return> returns = subject.returns();
+    returns.forEach(
+        each ->
+            answer.detail(
+                "On %s, the tombstone is below the cleaner checkpoint, so no pass will remove the value. A pass removes the tombstone %s."
+                    .formatted(each.replica(), Times.readableIn(each.when()))));
+    answer.advise(
+        "Do not hasten compaction. Pause it, and save all such keys by this plan:",
+        Command.of("logdiff check", Command.DIRS, partitionOption(), "--plan"));
+    return "Consumers get an old value of this key and then its tombstone at %s. The key %s come back on %s when that tombstone expires."
+        .formatted(
+            at(subject, tombstone()),
+            returns.stream().allMatch(StoredKey.Return::isOnlyPossible) ? "may" : "will",
+            Words.and(returns.stream().map(StoredKey.Return::replica).toList()));
   }
 
   private String notCompactedYet() {

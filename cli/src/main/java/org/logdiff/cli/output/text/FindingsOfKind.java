@@ -149,6 +149,10 @@ final class FindingsOfKind implements CauseParagraph {
           case STRAYS_HOLD_RECORDS -> "Stray directories hold records that may exist nowhere else.";
           case RECORDS_ARE_UNACCOUNTED -> "Some records are not accounted for.";
           case FILES_DISAGREE -> "Some files contradict each other.";
+          case DELETED_KEYS_COME_BACK ->
+              "Deleted keys "
+                  + (first.assumptions().isEmpty() ? "will" : "may")
+                  + " come back when their tombstones expire.";
           case COMPACTION_HAS_STALLED -> "Compaction has stalled.";
           case COPY_MAY_BE_TORN ->
               "Either a log changed while its files were copied, or a replica has a fault.";

@@ -82,6 +82,7 @@ public final class DrilledSteps {
           applications    restart-connect-workers restore-streams-stores
           usage-remedies  divide-retention-bytes roll-for-retention enlarge-offset-map
           usage-remedies  move-stray-directories
+          misleading-replicas reset-cleaner-checkpoint
           lost-disks      move-clean-shutdown-file replace-voter
           oversized-batch raise-max-message-bytes
           open-transactions correct-wrong-outcomes ask-coordinator wait-for-transaction

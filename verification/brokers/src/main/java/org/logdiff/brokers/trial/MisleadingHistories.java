@@ -22,8 +22,8 @@ import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Writer;
 
 /**
- * The four histories of the trial {@code misleading-replicas}. An instance plays one of them, and
- * knows what its producers were told. Each history ends by checking its damage through consumers.
+ * The histories of the trial {@code misleading-replicas}. An instance plays one of them, and knows
+ * what its producers were told. Each history ends by checking its damage through consumers.
  */
 final class MisleadingHistories {
   static final TopicPartition PARTITION = new TopicPartition("customers", 0);
@@ -34,6 +34,9 @@ final class MisleadingHistories {
           "log.cleaner.dedupe.buffer.size", "2097152",
           "log.cleaner.io.buffer.load.factor", "0.002065");
 
+  static final List<String> LAGS = List.of("max.compaction.lag.ms", "min.compaction.lag.ms");
+
+  private static final String PAUSED_LAG_MS = "99999999999999";
   private static final String SEGMENT_BYTES = "internal.segment.bytes";
   private static final int KEYS = 600;
   private static final int BATCH_RECORDS = 10;
@@ -41,6 +44,7 @@ final class MisleadingHistories {
   private static final long LONGER_THAN_RESTART_MS = 60_000;
 
   private final Stage stage;
+  private long deleteHorizonMs;
   private final Map<String, String> truth = new TreeMap<>();
 
   MisleadingHistories(Stage stage) {
@@ -102,15 +106,8 @@ final class MisleadingHistories {
   void cleanerBug() throws Exception {
     begin(Cluster.BROKERS, LONGER_THAN_RESTART_MS);
     stage.setTopic(PARTITION.topic(), SEGMENT_BYTES, "1048576");
-    Writer shop = stage.writer("shop", Map.of("transactional.id", "shop"));
     stopAndAwait(3, 1, 2);
-    shop.begin("aborted");
-    shop.write(PARTITION, List.of(KeyValue.of("ghost", "never committed")));
-    shop.abort();
-    shop.begin("committed");
-    send(shop, IntStream.range(KEYS, KEYS + 260), true);
-    send(shop, IntStream.range(40, 80), false);
-    shop.commit();
+    deleteBehindAbort();
     compact(1, 2);
     startAndAwait(3, 1, 2, 3);
     compact(1, 2, 3);
@@ -119,6 +116,65 @@ final class MisleadingHistories {
     expect(List.of(), wrongKeys(3), "the wrong keys of broker 3");
     expect(40, wrongKeys(2).size(), "the deleted keys on broker 2");
     expect(40, wrongKeys(1).size(), "the deleted keys on broker 1");
+  }
+
+  /** All brokers meet KAFKA-21410, and still have the tombstones. */
+  void cleanerBugOnAll() throws Exception {
+    begin(Cluster.BROKERS, LONGER_THAN_RESTART_MS);
+    stage.setTopic(PARTITION.topic(), SEGMENT_BYTES, "1048576");
+    deleteBehindAbort();
+    compact(1, 2, 3);
+    deleteHorizonMs = System.currentTimeMillis() + LONGER_THAN_RESTART_MS;
+    for (int broker : Cluster.BROKERS) {
+      expect(true, hasValue(broker, key(40)), "whether broker " + broker + " has a deleted value");
+    }
+  }
+
+  private void deleteBehindAbort() throws Exception {
+    Writer shop = stage.writer("shop", Map.of("transactional.id", "shop"));
+    shop.begin("aborted");
+    shop.write(PARTITION, List.of(KeyValue.of("ghost", "never committed")));
+    shop.abort();
+    shop.begin("committed");
+    send(shop, IntStream.range(KEYS, KEYS + 260), true);
+    send(shop, IntStream.range(40, 80), false);
+    shop.commit();
+  }
+
+  /** During a pause, the directory of broker 3 is replaced, and its cleaner checkpoint stays. */
+  void rebuiltUnderOldCheckpoint(Cluster cluster) throws Exception {
+    staleCheckpoint(cluster);
+    for (String lag : LAGS) {
+      stage.setTopic(PARTITION.topic(), lag, PAUSED_LAG_MS);
+    }
+    Path directory = stage.directory(PARTITION, 3);
+    Files.move(directory, directory.getParent().resolveSibling("moved-away"));
+    startAndAwait(3, 1, 2, 3);
+    expect(true, hasValue(3, key(11)), "whether broker 3 has fetched a deleted value");
+  }
+
+  /** The hardest time for a repair: only the pause keeps the tombstones. */
+  void awaitDeleteHorizons() throws Exception {
+    Thread.sleep(Math.max(0, deleteHorizonMs - System.currentTimeMillis()));
+  }
+
+  /** Two passes, with delete.retention.ms between them. No tombstone may be left then. */
+  void outliveTombstones() throws Exception {
+    stage.setTopic(PARTITION.topic(), "min.cleanable.dirty.ratio", "0");
+    compact(1, 2, 3);
+    Thread.sleep(
+        Long.parseLong(stage.control().topicConfig(PARTITION.topic()).get("delete.retention.ms")));
+    compact(1, 2, 3);
+    for (int broker : Cluster.BROKERS) {
+      expect(
+          0L,
+          stage.log(PARTITION, broker).batches().stream()
+              .flatMap(batch -> batch.records().stream())
+              .filter(entry -> entry.value() == null && !truth.containsKey(entry.key()))
+              .filter(entry -> entry.key().startsWith("customer-"))
+              .count(),
+          "the tombstones on broker " + broker);
+    }
   }
 
   /**

@@ -22,7 +22,7 @@ import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
 
 /**
- * Carries out the printed plan in four situations in which the obvious repair leaves wrong keys on
+ * Carries out the printed plan in situations in which the obvious repair leaves wrong keys on
  * replicas that agree. Each situation has a cluster of its own.
  *
  * <pre>MisleadingReplicasTrial EMPTY_DIRECTORY [SITUATION...]</pre>
@@ -34,7 +34,9 @@ public final class MisleadingReplicasTrial {
     LOST_SEGMENT,
     EMPTIED_SEGMENT,
     CLEANER_BUG,
-    STALE_CHECKPOINT;
+    STALE_CHECKPOINT,
+    BUG_FOUND_IN_TIME,
+    CHECKPOINT_FOUND_IN_TIME;
 
     String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -74,7 +76,7 @@ public final class MisleadingReplicasTrial {
     ClusterSettings settings =
         SecuredRepairTrial.settings(KafkaRelease.current().version())
             .with("min.insync.replicas", "1");
-    if (situation == Situation.CLEANER_BUG) {
+    if (situation == Situation.CLEANER_BUG || situation == Situation.BUG_FOUND_IN_TIME) {
       for (Map.Entry<String, String> each : MisleadingHistories.SMALL_OFFSET_MAP.entrySet()) {
         settings = settings.with(each.getKey(), each.getValue());
       }
@@ -102,9 +104,12 @@ public final class MisleadingReplicasTrial {
       case EMPTIED_SEGMENT -> history.emptiedSegment();
       case CLEANER_BUG -> history.cleanerBug();
       case STALE_CHECKPOINT -> history.staleCheckpoint(cluster);
+      case BUG_FOUND_IN_TIME -> history.cleanerBugOnAll();
+      case CHECKPOINT_FOUND_IN_TIME -> history.rebuiltUnderOldCheckpoint(cluster);
     }
     List<Integer> replicas = stage.control().replicas(PARTITION).stream().sorted().toList();
     Map<String, String> settings = stage.control().topicConfig(PARTITION.topic());
+    settings.keySet().removeAll(MisleadingHistories.LAGS);
     String logDirs =
         replicas.size() == 2 ? "../kafka2 ../kafka3" : "../kafka1 ../kafka2 ../kafka3 ../kafka100";
     PrintedPlan plan =
@@ -119,9 +124,15 @@ public final class MisleadingReplicasTrial {
         .wherever("decide-keys", action -> decide(plan, action))
         .wherever("write-keys", action -> approve(plan, action))
         .wherever("write-for-consumers", action -> approve(plan, action))
+        .wherever("reset-cleaner-checkpoint", action -> restart(plan, action))
         .follow();
     expect(settings, stage.control().topicConfig(PARTITION.topic()), "the topic's settings");
 
+    if (situation == Situation.BUG_FOUND_IN_TIME
+        || situation == Situation.CHECKPOINT_FOUND_IN_TIME) {
+      plan.action("reset-cleaner-checkpoint");
+      history.outliveTombstones();
+    }
     CleanerPasses.await(stage.bootstrapServers());
     Map<Integer, Integer> wrong = new TreeMap<>();
     for (int broker : replicas) {
@@ -130,6 +141,12 @@ public final class MisleadingReplicasTrial {
     wrong.values().removeIf(count -> count == 0);
     expect(Map.of(), wrong, "the number of wrong keys on each broker after " + plan.types());
     plan.start("logdiff DIR... -p " + PARTITION).ends(0, "");
+  }
+
+  private void restart(PrintedPlan plan, JsonNode action) throws Exception {
+    history.awaitDeleteHorizons();
+    stage.stop(action.path("nodeId").asInt());
+    plan.type(action);
   }
 
   /** The owner fills in every row from what the producers were told, and never from a proposal. */

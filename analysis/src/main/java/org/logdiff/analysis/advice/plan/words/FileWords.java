@@ -1,7 +1,9 @@
 package org.logdiff.analysis.advice.plan.words;
 
+import static org.logdiff.analysis.advice.plan.Operation.Type.START;
 import static org.logdiff.analysis.advice.plan.Operation.Type.START_WHEN_SAFE;
 import static org.logdiff.analysis.advice.plan.Operation.Type.STOP;
+import static org.logdiff.analysis.advice.plan.Operation.Type.WAIT_UNTIL_IN_ISR;
 import static org.logdiff.analysis.advice.plan.Precondition.BROKER_STOPPED;
 import static org.logdiff.analysis.advice.plan.Precondition.QUORUM_RUNS_WITHOUT_NODE;
 import static org.logdiff.analysis.advice.plan.Provision.CONSIDER_OTHER_REPLICAS;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.FileAction;
+import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
@@ -179,6 +182,7 @@ record FileWords(Subject subject) {
                           : ", so it needs the log dirs of all other brokers, or whole copies of them."),
                   salvageCommands())
               .build();
+      case RESET_CLEANER_CHECKPOINT -> resetCleaner();
       case MOVE_PRODUCER_SNAPSHOT ->
           move(
                   "Move the wrong producer snapshot of " + subject.partitions() + " away",
@@ -373,6 +377,37 @@ record FileWords(Subject subject) {
 
   private String files() {
     return subject.files().isEmpty() ? "the files" : Words.some(subject.files(), 3);
+  }
+
+  /**
+   * The next pass then builds its offset map from the log start, and removes each value before the
+   * tombstone that follows it, even if that has expired ({@code Cleaner.doClean}, Kafka 4.4.0).
+   */
+  private Advice resetCleaner() {
+    String broker = subject.broker();
+    boolean restarts = subject.action().phase() != Phase.REPAIR_FILES;
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                "Reset the cleaner checkpoint of "
+                    + subject.partitions()
+                    + " on "
+                    + broker
+                    + (restarts ? ", with a restart" : ""))
+            .say(
+                "The cleaner then compacts from the log start, and removes the deleted values. No record is written.")
+            .say(
+                (restarts ? "Stop " + broker + " if it runs. " : "")
+                    + subject.checks(BROKER_STOPPED))
+            .asking(STOP)
+            .say(
+                "Run this for each of its log dirs.",
+                CheckpointEntries.resetCleaner(subject.directories()));
+    return (restarts
+            ? advice
+                .say("Start " + broker + ", and wait until it is back in the ISR before you go on.")
+                .asking(START, WAIT_UNTIL_IN_ISR)
+            : advice)
+        .build();
   }
 
   private Advice restoreQuorum() {

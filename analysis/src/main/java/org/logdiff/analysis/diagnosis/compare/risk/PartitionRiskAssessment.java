@@ -238,6 +238,8 @@ public final class PartitionRiskAssessment {
                     .anyMatch(
                         finding ->
                             finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL
+                                && !(finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE
+                                    && finding.mayBeOfIncompleteCopy())
                                 && finding.kind() != FindingKind.POSSIBLY_MISSING_BEGINNING)
             ? PartitionRisk.Answer.AT_RISK
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
@@ -248,6 +250,7 @@ public final class PartitionRiskAssessment {
                     f.kind().severity() == Severity.ERROR
                         && KindMeaning.of(f) != KindMeaning.GONE_BEFORE_CATCH_UP
                         && !isLostAtStart(f)
+                        && f.kind() != FindingKind.VALUE_OUTLIVES_TOMBSTONE
                         && !KindTable.lacksBeginning(f))
             .toList();
     return new PartitionRisk(
@@ -322,6 +325,7 @@ public final class PartitionRiskAssessment {
       if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
           || isLostAtStart(finding)
           || ((KindTable.lacksBeginning(finding)
+                  || finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE
                   || finding.detail().logStart().wasRetentionRaised())
               && !options.known().contains(finding.fingerprint()))
           || (KindMeaning.of(finding) == KindMeaning.AT_RISK && !isListed)) {

@@ -16,12 +16,12 @@ public record HashRange(int bits, long value) {
   }
 
   /** The half to go on with. */
-  HashRange lowerHalf() {
+  public HashRange lowerHalf() {
     return new HashRange(bits + 1, value);
   }
 
   /** The half to be worked off later. */
-  HashRange upperHalf() {
+  public HashRange upperHalf() {
     return new HashRange(bits + 1, value | 1L << bits);
   }
 }

@@ -15,6 +15,7 @@ public final class LatestOffsets implements AutoCloseable {
   public static final long NONE = -1;
 
   private static final int SLOT_BYTES = 3 * Long.BYTES;
+  private static final int MOST_BYTES_PER_KEY = 96;
   private static final int HIGH = 0;
   private static final int LOW = HIGH + Long.BYTES;
   private static final int OFFSET = LOW + Long.BYTES;
@@ -39,9 +40,17 @@ public final class LatestOffsets implements AutoCloseable {
     return size;
   }
 
+  /** Whether further keys could take the table beyond what is left of its pool's budget. */
+  public boolean isFull() {
+    return size >= slotsPerPage && size * MOST_BYTES_PER_KEY > pool.leftBytes();
+  }
+
   /** Sets the latest offset of a key. */
   public void put(byte[] bytes, int at, int length, long offset) {
-    KeyHash key = KeyHash.of(bytes, at, length);
+    put(KeyHash.of(bytes, at, length), offset);
+  }
+
+  public void put(KeyHash key, long offset) {
     if (put(key.high(), key.low(), offset)) {
       size++;
       if (size * 4 > slots * 3) {
@@ -52,7 +61,10 @@ public final class LatestOffsets implements AutoCloseable {
 
   /** The offset that was put last for a key; {@link #NONE} if none was. */
   public long latest(byte[] bytes, int at, int length) {
-    KeyHash key = KeyHash.of(bytes, at, length);
+    return latest(KeyHash.of(bytes, at, length));
+  }
+
+  public long latest(KeyHash key) {
     long slot = find(key.high(), key.low());
     ByteBuffer page = page(slot);
     int position = position(slot);
