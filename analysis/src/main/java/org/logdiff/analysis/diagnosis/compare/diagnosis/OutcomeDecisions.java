@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyProgress;
@@ -291,10 +292,15 @@ public final class OutcomeDecisions {
     return key.unprovenParts().stream().filter(part -> !uncontested.contains(part)).toList();
   }
 
-  /** Parts without a proven outcome that a suspect key meets, or of which an end was lost. */
+  /** Parts without a proven outcome that a key or an outage casts doubt on, or that lack an end. */
   private List<TransactionPart> openParts() {
     Set<TransactionPart> parts = new HashSet<>();
     keys.forEach(key -> parts.addAll(contestedParts(key)));
+    Stream.concat(
+            evidence.details().unsuperseded().parts().stream(),
+            evidence.details().abortsInOutages().stream())
+        .filter(part -> !uncontested.contains(part))
+        .forEach(parts::add);
     for (MarkerLoss loss : transactions.losses()) {
       if (loss.part().outcome() == Outcomes.Outcome.UNPROVEN) {
         parts.add(loss.part());

@@ -117,11 +117,7 @@ public final class OutcomeEvidence {
   public boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
     for (int r = 0; r < context.replicas().size(); r++) {
       if (transactions.endsOtherwise(r, part, isCommit) && !transactions.lacksLaterEnd(r, part)) {
-        Outages.Miss marker =
-            outages.above(
-                part.firstOffset(),
-                part.lastOffset(),
-                transactions.ledger().decidingOn(r, part).orElseThrow().lastTimestamp());
+        Outages.Miss marker = markerMiss(r, part);
         if (marker.presence(r) == Presence.IN_SYNC
             || (!isCommit
                 && !isCertainlyLost(part)
@@ -131,6 +127,26 @@ public final class OutcomeEvidence {
       }
     }
     return false;
+  }
+
+  /** About the marker of a part that a later marker ends on a replica. */
+  private Outages.Miss markerMiss(int replica, TransactionPart part) {
+    return outages.above(
+        part.firstOffset(),
+        part.lastOffset(),
+        transactions
+            .ledger()
+            .decidingOn(replica, part)
+            .map(ProducerEvent::lastTimestamp)
+            .orElse(-1L));
+  }
+
+  /**
+   * Whether the evidence shows an outage of a replica in which it can have missed a part's ABORT.
+   */
+  public boolean wasAwayForMarker(int replica, TransactionPart part) {
+    return transactions.endsOtherwise(replica, part, false)
+        && markerMiss(replica, part).wasAwayInTransaction(replica);
   }
 
   /**

@@ -66,6 +66,17 @@ public record OutcomeInquiry(
     return isCommit ? ifCommitted : ifAborted;
   }
 
+  /** For a record that a cleaner can only have removed as aborted. */
+  public Decision abortedBy(boolean keepsOlderValue) {
+    return new Decision(
+        part,
+        false,
+        Basis.KEYS,
+        keepsOlderValue ? OlderRecord.SUGGESTS_ABORT : OlderRecord.NONE,
+        ifCommitted.faults().plus(Faults.LOST_VALUE),
+        ifAborted.faults());
+  }
+
   public Decision decided(boolean isCommit, Basis basis) {
     return new Decision(
         part,

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
@@ -80,6 +81,8 @@ public final class EvidenceScan implements AutoCloseable {
   private Suspects suspects;
   private KeyHistories histories;
   private UncontestedCommits uncontested;
+  private UnsupersededRecords unsuperseded;
+  private Set<TransactionPart> abortsInOutages;
   private LeaderlessTimes leaderless;
   private KeyGroups groups;
   private LongTable samplesOfParts;
@@ -249,9 +252,13 @@ public final class EvidenceScan implements AutoCloseable {
             request.observations());
     deletedSegments = new DeletedSegments(replicas, survey.events, notes, request.memory());
     judgeTransactions();
-    sieve = new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable);
+    unsuperseded = new UnsupersededRecords(context, transactions);
+    sieve =
+        new KeySieve(
+            request, walk, table, notedKeys, survey, ranges, transactions, stable, unsuperseded);
     suspects = sieve.suspects();
     sieve.sift();
+    findServedAborts(context);
     List<List<Entry>> missing = hideMissingSegments(context, isSuspicious());
     Optional<PartitionEvidence.Details> details =
         isSuspicious() ? Optional.of(details(context)) : Optional.empty();
@@ -325,8 +332,16 @@ public final class EvidenceScan implements AutoCloseable {
     }
   }
 
+  /** Those that the latest records of the keys need not show. Again for each new ledger. */
+  private void findServedAborts(PartitionContext context) throws IOException {
+    unsuperseded.assign(transactions);
+    abortsInOutages = AbortsInOutages.of(context, transactions);
+  }
+
   private boolean isSuspicious() {
     return !suspects.isEmpty()
+        || !unsuperseded.parts().isEmpty()
+        || !abortsInOutages.isEmpty()
         || !transactions.losses().isEmpty()
         || !transactions.disputed().isEmpty();
   }
@@ -436,6 +451,7 @@ public final class EvidenceScan implements AutoCloseable {
       groups.close();
       outages = groupKeys(context.with(ranges), gaps);
     }
+    findServedAborts(context);
     TransactionUse use = transactionUse();
     taken =
         new TakenForCommitted(
@@ -509,6 +525,8 @@ public final class EvidenceScan implements AutoCloseable {
         key -> new KeyEvaluation(histories.of(key), 1, ranges, ledger, unseen, outages, taken),
         new KeysOfParts(keys, samplesOfParts, taken),
         uncontested,
+        unsuperseded,
+        abortsInOutages,
         gaps,
         unseen,
         outages,

@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.evidence;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class KeySieve {
   private final PartitionTransactions transactions;
   private final KeyViews views;
   private final Suspects suspects;
+  private final UnsupersededRecords unsuperseded;
   private boolean areAllRecordsNoted;
 
   KeySieve(
@@ -46,7 +48,9 @@ public final class KeySieve {
       Survey survey,
       List<ReplicaRange> ranges,
       PartitionTransactions transactions,
-      long[] lastStableOffsets) {
+      long[] lastStableOffsets,
+      UnsupersededRecords unsuperseded) {
+    this.unsuperseded = unsuperseded;
     this.request = request;
 
     this.walk = walk;
@@ -59,8 +63,12 @@ public final class KeySieve {
     boolean isHeldBack = ranges.stream().anyMatch(range -> range.end() > stable);
     views =
         new KeyViews(
-            ranges, transactions, survey.hasTransactions(), isHeldBack ? stable : Long.MAX_VALUE);
-    suspects = new Suspects(ranges, views.count(), request.memory());
+            ranges,
+            transactions,
+            survey.hasTransactions(),
+            isHeldBack ? stable : Long.MAX_VALUE,
+            unsuperseded.mappedEnd());
+    suspects = new Suspects(ranges, views.countOfLatest(), request.memory());
   }
 
   /** Filled by {@link #sift}. The caller closes them. */
@@ -151,8 +159,21 @@ public final class KeySieve {
 
     noteLeftRecords(survey.leavesMuch() ? TouchedKeyFilter.of(notedKeys) : TouchedKeyFilter.NONE);
     if (notedKeys.isKept()) {
-      notedKeys.forEach(views, suspects.visitors(request.threads()));
+      notedKeys.forEach(views, visitors());
     }
+  }
+
+  /** One for each thread. */
+  private List<KeyTable.Visitor> visitors() {
+    int latest = views.countOfLatest();
+    return Collections.nCopies(
+        request.threads(),
+        (hash, states) -> {
+          suspects.judge(hash, states);
+          if (latest < states.length) {
+            unsuperseded.judge(states, latest);
+          }
+        });
   }
 
   private void noteLeftRecords(TouchedKeyFilter wanted) throws IOException {
@@ -180,7 +201,7 @@ public final class KeySieve {
             request
                 .progress()
                 .apply(inRound(round, postponed) + "comparing the latest value of each key"));
-        table.forEach(suspects.visitors(request.threads()));
+        table.forEach(visitors());
       }
       postponed.addAll(table.postponed());
       if (postponed.isEmpty()) {

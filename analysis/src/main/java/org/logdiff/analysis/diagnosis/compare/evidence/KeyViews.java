@@ -16,6 +16,8 @@ import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
  *   <li>If there are transactions: those that count by the replica's own markers.
  *   <li>If a transaction is open on all replicas: the records of view 3 that {@code read_committed}
  *       consumers get until it ends.
+ *   <li>For {@link UnsupersededRecords}: the records of view 3 that a cleaner has seen. Without
+ *       view 4, this one takes its place.
  * </ol>
  */
 final class KeyViews implements RecordViews {
@@ -26,6 +28,7 @@ final class KeyViews implements RecordViews {
   private final PartitionTransactions transactions;
   private final boolean hasTransactions;
   private final long stableEnd;
+  private final long mappedEnd;
 
   // The offsets that all ranges cover.
   private final long commonStart;
@@ -33,17 +36,20 @@ final class KeyViews implements RecordViews {
 
   /**
    * @param stableEnd the highest last stable offset; {@code MAX_VALUE} if no record lies beyond it
+   * @param mappedEnd see {@link UnsupersededRecords#mappedEnd}
    */
   KeyViews(
       List<ReplicaRange> ranges,
       PartitionTransactions transactions,
       boolean hasTransactions,
-      long stableEnd) {
+      long stableEnd,
+      long mappedEnd) {
     this.ranges = ranges.toArray(ReplicaRange[]::new);
     this.transactions = transactions;
     this.hasTransactions = hasTransactions;
     this.stableEnd = stableEnd;
     replicas = ranges.size();
+    this.mappedEnd = countOfLatest() + replicas <= Long.SIZE ? mappedEnd : 0;
     commonStart = ranges.stream().mapToLong(ReplicaRange::start).max().orElseThrow();
     commonEnd = ranges.stream().mapToLong(ReplicaRange::end).min().orElseThrow();
   }
@@ -51,6 +57,11 @@ final class KeyViews implements RecordViews {
   /** The states of a key in all views. */
   @Override
   public int count() {
+    return countOfLatest() + (mappedEnd > 0 ? replicas : 0);
+  }
+
+  /** The states in the views 1 to 4. */
+  int countOfLatest() {
     return (hasTransactions ? (stableEnd == Long.MAX_VALUE ? 3 : 4) : 1) * replicas;
   }
 
@@ -66,7 +77,7 @@ final class KeyViews implements RecordViews {
         int committing = transactions.committingOn(producerId, baseOffset);
         boolean isProven =
             transactions.ledger().of(producerId, baseOffset) == Outcomes.Outcome.COMMITTED;
-        yield mask(isProven ? each : 0, each, committing, committing);
+        yield mask(isProven ? each : 0, each, committing, committing, committing);
       }
       case ABORTED, OPEN -> 0;
     };
@@ -86,7 +97,8 @@ final class KeyViews implements RecordViews {
             counting,
             counting,
             counting,
-            stableEnd != Long.MAX_VALUE && offset < stableEnd ? counting : 0)
+            stableEnd != Long.MAX_VALUE && offset < stableEnd ? counting : 0,
+            offset < mappedEnd ? counting : 0)
         : counting;
   }
 
@@ -98,11 +110,12 @@ final class KeyViews implements RecordViews {
     return mask;
   }
 
-  private long mask(long certain, long asCommitted, long byOwnMarkers, long stable) {
+  private long mask(long certain, long asCommitted, long byOwnMarkers, long stable, long mapped) {
     return certain
         | asCommitted << replicas
         | byOwnMarkers << 2 * replicas
-        | stable << 3 * replicas;
+        | (stableEnd == Long.MAX_VALUE ? 0 : stable << 3 * replicas)
+        | mapped << countOfLatest();
   }
 
   @Override

@@ -83,10 +83,15 @@ public record PartitionContext(
    * taken for all.
    */
   List<Replica> possibleSourcesOf(int replica) {
-    boolean areKnown = cluster.assignedNodes().isEmpty() ? replicas.size() > 2 : areAllGiven();
+    boolean areKnown = knowsSources();
     return replicas.stream()
         .filter(other -> areKnown && !other.name().equals(replicas.get(replica).name()))
         .toList();
+  }
+
+  /** Whether {@link #possibleSourcesOf} knows them. */
+  public boolean knowsSources() {
+    return cluster.assignedNodes().isEmpty() ? replicas.size() > 2 : areAllGiven();
   }
 
   /** As {@link #receivedAllSince}, from the beginning of a leader epoch. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.compare.scan.DeletedSegments;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.diagnosis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.diagnosis.compare.scan.RecordGaps;
 import org.logdiff.analysis.diagnosis.compare.scan.Survey;
 import org.logdiff.analysis.diagnosis.compare.scan.Suspects;
+import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
 import org.logdiff.analysis.diagnosis.transaction.VanishedTransaction;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 
@@ -34,6 +36,7 @@ public record PartitionEvidence(
    *
    * @param keys the samples of all groups, with their histories, by offset
    * @param evaluation of any suspicious key, by its number
+   * @param abortsInOutages see {@link AbortsInOutages}
    */
   public record Details(
       List<KeyEvaluation> keys,
@@ -41,6 +44,8 @@ public record PartitionEvidence(
       IntFunction<KeyEvaluation> evaluation,
       KeysOfParts keysOfParts,
       UncontestedCommits uncontested,
+      UnsupersededRecords unsuperseded,
+      Set<TransactionPart> abortsInOutages,
       RecordGaps gaps,
       UnseenRecords unseen,
       Outages outages,

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.diagnosis.transaction.MarkerCase;
@@ -57,6 +58,8 @@ public final class PartitionTransactions implements Outcomes {
 
   private final Queue<TransactionPart> disputed = new ConcurrentLinkedQueue<>();
   private final Queue<TransactionPart> someUnproven = new LinkedBlockingQueue<>(UNPROVEN_KEPT);
+  private final Queue<TransactionPart> servedAgainstTimestamps = new ConcurrentLinkedQueue<>();
+  private volatile boolean isAnyServedOnlyBySome;
 
   /**
    * @param missedByIndex ends that replicas never received by their own transaction indexes
@@ -126,11 +129,35 @@ public final class PartitionTransactions implements Outcomes {
       }
       if (part.outcome() == Outcome.UNPROVEN) {
         someUnproven.offer(part);
+        if (isGoneSomewhere(part) && servers(part).findAny().isPresent()) {
+          isAnyServedOnlyBySome = true;
+          if (part.decision().filter(logged -> !logged.isCommit()).isPresent()) {
+            servedAgainstTimestamps.add(part);
+          }
+        }
       }
       if (transaction.parts().size() == 1) {
         ledger.note(number, part.lastOffset(), sifted(part, isDisputed || isLost));
       }
     }
+  }
+
+  /** Whether a replica serves a part of unproven outcome that another one has removed. */
+  boolean isAnyServedOnlyBySome() {
+    return isAnyServedOnlyBySome;
+  }
+
+  /**
+   * Those such parts that timestamps match with an ABORT in the coordinator's log, in any order.
+   */
+  Collection<TransactionPart> servedAgainstTimestamps() {
+    return servedAgainstTimestamps;
+  }
+
+  /** The replicas that have records of a part, and end them with a COMMIT. */
+  IntStream servers(TransactionPart part) {
+    return IntStream.range(0, ranges.size())
+        .filter(r -> endsOtherwise(r, part, false) && ledger.hasRecords(r, part));
   }
 
   private static Outcome sifted(TransactionPart part, boolean isDisputedOrLost) {

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.diagnosis.compare.scan;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
@@ -9,7 +8,6 @@ import org.logdiff.analysis.evidence.replica.key.KeyIndex;
 import org.logdiff.analysis.evidence.replica.key.KeyJudge;
 import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
 import org.logdiff.analysis.evidence.replica.key.KeyState;
-import org.logdiff.analysis.evidence.replica.key.KeyTable;
 import org.logdiff.analysis.evidence.replica.key.LongTable;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
@@ -32,6 +30,7 @@ public final class Suspects implements AutoCloseable {
   private final KeyJudge.Excuse hasParted;
   private final PagePool memory;
   private final int replicaCount;
+  private final int allStates;
   private final int finalStates;
 
   /** The final states, in the order in which the keys were met. */
@@ -57,19 +56,16 @@ public final class Suspects implements AutoCloseable {
     judge = new KeyJudge(ranges);
     hasParted = (replica, offset) -> ranges.get(replica).partsAtEnd();
     replicaCount = ranges.size();
+    allStates = states;
     finalStates = Math.min(states, FINAL_VIEWS * replicaCount);
     rows = new LongTable(memory, finalStates);
     met = new LongTable(memory, ROW + 1);
     order = new LongTable(memory, 2);
   }
 
-  /** One for each thread: they judge keys, and keep the suspicious ones. */
-  public List<KeyTable.Visitor> visitors(int threads) {
-    return Collections.nCopies(threads, this::judge);
-  }
-
-  private void judge(KeyHash hash, long[] states) {
-    if (KeyJudge.areEqual(states, 0, states.length)) {
+  /** Keeps a key if it is suspicious. By any thread. */
+  public void judge(KeyHash hash, long[] states) {
+    if (KeyJudge.areEqual(states, 0, allStates)) {
       return;
     }
     long offset = Long.MAX_VALUE;
@@ -80,7 +76,7 @@ public final class Suspects implements AutoCloseable {
       }
     }
     if (!differsBelowStableOffset
-        && finalStates < states.length
+        && finalStates < allStates
         && !judgeView(states, finalStates).isEmpty()) {
       differsBelowStableOffset = true;
     }

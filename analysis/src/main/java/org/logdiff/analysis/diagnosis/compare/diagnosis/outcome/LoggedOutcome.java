@@ -18,7 +18,8 @@ import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
  * The coordinator's log, or another partition of the transaction, has an outcome that only
  * timestamps tie to this data.
  *
- * <p><b>In the files:</b> a marker is certainly lost, or a COMMIT leaves a fault to explain.
+ * <p><b>In the files:</b> a marker is certainly lost, or a COMMIT leaves a fault to explain, or the
+ * ABORT fell into an outage of a replica that serves the data ({@code AbortsInOutages}).
  *
  * <p><b>Ruled out</b> if a replica would have missed the marker while it was in the ISR. A
  * producer's timestamps can be of any time, so without a certain loss they overrule neither an
@@ -71,6 +72,7 @@ record LoggedOutcome(OutcomeEvidence evidence) implements OutcomeRule {
         .filter(
             isCommit ->
                 evidence.isCertainlyLost(part)
+                    || evidence.details().abortsInOutages().contains(part)
                     || (!inquiry.ifCommitted().faults().areNone()
                         && !(isCommit && doesOwnAbortExplainAll(inquiry))
                         && !blamesSeveralWithoutOutage(part, isCommit)))

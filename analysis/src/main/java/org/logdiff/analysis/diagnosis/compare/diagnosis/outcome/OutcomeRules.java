@@ -16,7 +16,11 @@ public final class OutcomeRules {
 
   public static OutcomeRule.Table all(OutcomeEvidence evidence) {
     return new OutcomeRule.Table(
-        List.of(new FewerFaults(evidence), new LoggedOutcome(evidence), new OwnMarker(evidence)),
+        List.of(
+            new RemovedAsAborted(evidence),
+            new FewerFaults(evidence),
+            new LoggedOutcome(evidence),
+            new OwnMarker(evidence)),
         List.of(
             List.of(
                 new TombstonesInstead(evidence),
