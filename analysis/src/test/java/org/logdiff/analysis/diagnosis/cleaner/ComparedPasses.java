@@ -35,6 +35,7 @@ final class ComparedPasses {
   private final CleanerConfig config;
   private final MetCases met;
   private int passes;
+  private int unmappedTombstones;
 
   ComparedPasses(BrokerVersion version, CleanerConfig config, MetCases met) {
     this.version = version;
@@ -45,6 +46,11 @@ final class ComparedPasses {
   /** How many passes the broker made. */
   int passes() {
     return passes;
+  }
+
+  /** How many committed tombstones the passes have gone over without mapping them. */
+  int unmappedTombstones() {
+    return unmappedTombstones;
   }
 
   /**
@@ -87,6 +93,10 @@ final class ComparedPasses {
               where + ": checkpoint");
           if (pass.isPass()) {
             passes++;
+            unmappedTombstones +=
+                met.takeUnmappedTombstones()
+                    .subSet(pass.range().firstDirtyOffset(), pass.cleanedTo())
+                    .size();
             state = LogStateReader.after(EvidenceView.shared(), state, pass, ours, reopened);
             if (!compare(where, copy.resolve(partition.toString()), pass, ours, state)) {
               // What comes depends on the sizes of segments.

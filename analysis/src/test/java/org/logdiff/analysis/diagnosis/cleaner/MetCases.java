@@ -2,17 +2,30 @@ package org.logdiff.analysis.diagnosis.cleaner;
 
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.RecordCursor;
 
 /** How often passes met each row of the cleaner's tables, and rewrote each kind of batch. */
 final class MetCases implements PassListener {
   private final TreeMap<String, Integer> counts = new TreeMap<>();
+  private TreeSet<Long> unmappedTombstones = new TreeSet<>();
 
   @Override
   public void record(RecordCursor record, RecordCase row, long latestOffset) {
     count("record " + row.letter());
+    if (row.keeps() && !record.hasValue() && latestOffset < record.offset()) {
+      unmappedTombstones.add(record.offset());
+    }
+  }
+
+  /** The tombstones that were kept since the last call, although the offset map lacked them. */
+  SortedSet<Long> takeUnmappedTombstones() {
+    SortedSet<Long> taken = unmappedTombstones;
+    unmappedTombstones = new TreeSet<>();
+    return taken;
   }
 
   @Override
@@ -40,7 +53,7 @@ final class MetCases implements PassListener {
 
   /** What was not met although a version's cleaner can meet it in a log without KRaft records. */
   Set<String> missing(CleanerProfile profile) {
-    Set<String> expected = new java.util.TreeSet<>();
+    Set<String> expected = new TreeSet<>();
     for (BatchCase row : EnumSet.complementOf(EnumSet.of(BatchCase.D))) {
       expected.add("batch " + row.letter());
     }
