@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
@@ -23,7 +25,8 @@ import org.logdiff.analysis.report.ComparisonReport;
  * <ul>
  *   <li>{@code history} has the steps of a {@link History}.
  *   <li>{@code given} may name the {@code metadata log}, {@code ZooKeeper}, {@code small segments},
- *       {@code --no-unclean-election}, and an {@link OldCleanerBug}.
+ *       {@code --no-unclean-election}, a {@code small offset map} in the brokers' settings, and an
+ *       {@link OldCleanerBug}.
  *   <li>{@code recorded} has another history for the metadata log.
  * </ul>
  */
@@ -92,7 +95,13 @@ final class WrittenCase {
       ComparisonReport report =
           ComparedHistory.compare(
               life.logDirs(directory.path()),
-              new OperatorStatement(given.contains("--no-unclean-election"), Optional.empty()));
+              new OperatorStatement(given.contains("--no-unclean-election"), Optional.empty()),
+              assertDoesNotThrow(
+                  () ->
+                      GivenConfig.of(
+                          given.contains("small offset map")
+                              ? List.of("log.cleaner.dedupe.buffer.size=72")
+                              : List.of())));
       assertEquals(List.of(), report.failures());
       return report;
     }

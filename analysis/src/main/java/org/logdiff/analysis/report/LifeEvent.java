@@ -19,7 +19,7 @@ public enum LifeEvent {
   INCOMPLETE_COPY,
   /** Bytes have changed on its disk. */
   DAMAGE,
-  /** One of the cleaner's old bugs has removed a marker. */
+  /** A bug of the cleaner has removed a marker or a value, or has skipped a tombstone. */
   CLEANER_BUG,
   /** It replayed compacted segments after a crash, and so opened an ended transaction again. */
   CRASH_RECOVERY,

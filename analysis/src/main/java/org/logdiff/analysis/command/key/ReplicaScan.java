@@ -45,6 +45,11 @@ final class ReplicaScan implements BatchWalk.Visitor {
   /** The highest of them at which a tombstone can have outlived delete.retention.ms. */
   long lastExpiredGap;
 
+  /** The lowest offset without a batch; {@link Long#MAX_VALUE} if there is none. */
+  long firstRemovedOffset = Long.MAX_VALUE;
+
+  boolean hasTransactions;
+
   /** The last key with a schema id; null if there is none. */
   KeyForm newestWithSchema;
 
@@ -59,6 +64,7 @@ final class ReplicaScan implements BatchWalk.Visitor {
   private final Map<Long, Transaction> open = new HashMap<>();
   private final InheritedTransactions inherited;
   private long nextOffset;
+  private long nextBatchOffset;
   private long previousMs = -1;
 
   /**
@@ -87,6 +93,11 @@ final class ReplicaScan implements BatchWalk.Visitor {
 
   @Override
   public boolean batch(SegmentCursor batch) {
+    if (batch.baseOffset() > nextBatchOffset) {
+      firstRemovedOffset = Math.min(firstRemovedOffset, nextBatchOffset);
+    }
+    nextBatchOffset = batch.lastOffset() + 1;
+    hasTransactions |= batch.isTransactional();
     if (batch.isControl()) {
       present(batch.baseOffset(), batch.maxTimestamp());
       markers

@@ -3,6 +3,7 @@ package org.logdiff.analysis.command.key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.diagnosis.cleaner.TombstoneSkipping;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.format.TopicPartition;
@@ -31,6 +32,7 @@ public record TopicFacts(
    * @param lastGap the highest offset at which a replica has no record; -1 if there is none
    * @param lastExpiredGap the highest of those at which a tombstone can have outlived
    *     delete.retention.ms; -1 if there is none
+   * @param skipping whether a cleaner can have skipped a tombstone at one of those
    * @param newestWithSchema the last key with a schema id in its prefix
    * @param obstacles by a tombstone's offset and by replica, what keeps the cleaner from it. A
    *     replica has no entry if its files do not show that, and an empty one if a pass is due. By
@@ -44,6 +46,7 @@ public record TopicFacts(
       long endOffset,
       long lastGap,
       long lastExpiredGap,
+      TombstoneSkipping.Chance skipping,
       Optional<KeyForm> newestWithSchema,
       Map<Long, Map<String, Optional<Obstacle>>> obstacles,
       Map<String, Obstacle> laterRetention) {}

@@ -16,6 +16,7 @@ import java.util.function.LongPredicate;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerConfig;
 import org.logdiff.analysis.diagnosis.cleaner.LogStateReader;
+import org.logdiff.analysis.diagnosis.cleaner.TombstoneSkipping;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
@@ -152,12 +153,20 @@ final class TopicSearch {
             all.stream().mapToLong(scan -> scan.replica.logEndOffset()).min().orElseThrow(),
             all.stream().mapToLong(scan -> scan.lastGap).max().orElseThrow(),
             all.stream().mapToLong(scan -> scan.lastExpiredGap).max().orElseThrow(),
+            all.stream().map(this::skipping).min(Comparator.naturalOrder()).orElseThrow(),
             all.stream()
                 .filter(scan -> scan.newestWithSchema != null)
                 .max(Comparator.comparingLong(scan -> scan.replica.logEndOffset()))
                 .map(scan -> scan.newestWithSchema),
             obstacles,
             laterRetention));
+  }
+
+  private TombstoneSkipping.Chance skipping(ReplicaScan scan) {
+    return scan.hasTransactions
+        ? TombstoneSkipping.of(configuration, scan.replica.nodeId(), scan.firstRemovedOffset)
+            .upTo(scan.lastExpiredGap)
+        : TombstoneSkipping.Chance.RULED_OUT;
   }
 
   TopicFacts facts() {

@@ -27,6 +27,14 @@ public final class MissedKinds {
     return choiceOf(finding).map(Choice::words);
   }
 
+  /** Whether a possible cause is that a cleaner has skipped the tombstone (KAFKA-21410). */
+  public static boolean mayBeSkippedTombstone(Finding finding) {
+    return finding.readings().stream()
+        .filter(cause -> cause.kind() == FindingKind.LOST_TOMBSTONE)
+        .flatMap(cause -> cause.faults().stream())
+        .anyMatch(fault -> fault.event() == LifeEvent.CLEANER_BUG);
+  }
+
   private record Choice(String words, boolean mayBeTombstone) {}
 
   private static Optional<Choice> choiceOf(Finding finding) {

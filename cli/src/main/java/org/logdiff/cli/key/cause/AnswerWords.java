@@ -15,6 +15,7 @@ import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.analysis.command.key.Write;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.cleaner.TombstoneSkipping.Chance;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.config.ConfigKey;
@@ -388,6 +389,15 @@ public final class AnswerWords {
     answer.detail(
         "If the key was deleted, that tombstone has been removed from the log without deleting this value. It was aborted, was written before this value, or had other key bytes"
             + (topic.counts().now() > 1 ? " or another partition." : "."));
+    TopicFacts.Searched log = topic.partition(subject.partition());
+    if (log.skipping() != Chance.RULED_OUT
+        && log.lastExpiredGap() > subject.value().orElseThrow().offset()) {
+      answer.detail(
+          "Or the producer did nothing wrong, and the cleaner skipped the tombstone (KAFKA-21410). That can happen to a transactional tombstone if its producer has aborted an earlier transaction, and the cleaner's offset map was full."
+              + (log.skipping() == Chance.POSSIBLE
+                  ? " Other deleted keys are then probably back too."
+                  : " This log is too short to fill a map of Kafka's default size, and --config server.properties would show the real size."));
+    }
     MisdirectionWords.suspect(facts, typed, answer);
     return summary + "with the same key bytes follows it in that partition.";
   }

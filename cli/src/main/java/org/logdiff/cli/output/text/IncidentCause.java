@@ -169,7 +169,11 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
       long keys =
           partitions.stream().mapToLong(each -> DifferingValues.count(each.partition())).sum();
       return (losses().isEmpty() || keys == 1 ? "Either" : "For some keys, either")
-          + " a replica missed a deletion, or the other replicas lost values"
+          + " a replica missed a deletion"
+          + (open.stream().anyMatch(each -> MissedKinds.mayBeSkippedTombstone(each.finding()))
+              ? ", which its cleaner can do without an outage (KAFKA-21410)"
+              : "")
+          + ", or the other replicas lost values"
           + how
           + ".";
     }

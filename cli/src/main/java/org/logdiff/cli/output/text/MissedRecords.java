@@ -504,6 +504,13 @@ final class MissedRecords implements CauseParagraph {
             + broker
             + " was out of the ISR"
             + outages.map(times -> " " + times).orElse("");
+    if (findings.stream().anyMatch(placed -> MissedKinds.mayBeSkippedTombstone(placed.finding()))) {
+      return (isOnlyProbable ? "If so, either the leader" : "Either the leader")
+          + missed
+          + ", or a cleaner skipped "
+          + (findings.size() > 1 ? "them" : "it")
+          + " after its offset map was full (KAFKA-21410), which needs no outage.";
+    }
     return findings.stream().anyMatch(placed -> placed.finding().detail().outage().mayBeCopied())
         ? (isOnlyProbable ? "If so, either the leader" : "Either the leader")
             + missed

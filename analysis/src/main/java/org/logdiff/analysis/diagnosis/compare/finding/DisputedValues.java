@@ -12,6 +12,7 @@ import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.CleanedPastHighWatermark;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.RestoredReplica;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.SkippedTombstone;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -107,7 +108,16 @@ final class DisputedValues {
   }
 
   private static boolean noCauseFits(PossibleCauses dispute) {
-    return dispute.has(RestoredReplica.Event.class) && !dispute.has(LostRange.Event.class);
+    return dispute.has(RestoredReplica.Event.class)
+        && !dispute.has(LostRange.Event.class)
+        && !isSkipLikely(dispute);
+  }
+
+  private static boolean isSkipLikely(PossibleCauses dispute) {
+    return dispute.causes().stream()
+        .anyMatch(
+            cause ->
+                cause.event() instanceof SkippedTombstone.Event skip && !skip.needsSmallerMap());
   }
 
   private static String whyOpen(PossibleCauses dispute) {
@@ -115,12 +125,17 @@ final class DisputedValues {
       return "too few offsets are empty for all such keys to have been deleted";
     }
     if (!noCauseFits(dispute)) {
-      return "these files do not show which replica is correct";
+      return "these files do not show which replica is correct"
+          + (isSkipLikely(dispute)
+              ? ", because a cleaner can have skipped the key's tombstone (KAFKA-21410)"
+              : "");
     }
     return "the history of the ISR rules out a missed tombstone, and no known cause fits all the evidence"
         + (dispute.has(CleanedPastHighWatermark.Event.class)
             ? ", unless the brokers had the old cleaner bug KAFKA-13194"
-            : "");
+            : dispute.has(SkippedTombstone.Event.class)
+                ? ", unless the cleaner's offset map is smaller than Kafka's default (KAFKA-21410)"
+                : "");
   }
 
   private int losers(int holders, long offset) {

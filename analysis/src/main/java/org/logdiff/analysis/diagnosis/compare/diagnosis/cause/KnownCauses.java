@@ -45,6 +45,7 @@ public final class KnownCauses {
         new TombstoneMissedByAll(evidence),
         new RestoredReplica(evidence),
         new CleanedPastHighWatermark(evidence),
+        new SkippedTombstone(evidence),
         new LostRange(evidence),
         // Only several keys together show this.
 
