@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,12 +21,12 @@ import org.logdiff.samples.Effort;
 
 /** An aborted record that one replica serves is reported, even if all keys end alike. */
 class ServedAbortsLawTest {
-  private static final int LIVES = Integer.getInteger("logdiff.histories", Effort.of(12, 100));
+  private static final int LIVES = Integer.getInteger("logdiff.histories", Effort.of(24, 200));
 
   @Test
   void anAbortedValueIsFoundWhileItsKeyIsOnlyWrittenAgainBeyondTheCleaners() {
     for (int seed = 0; seed < LIVES; seed++) {
-      Random random = new Random(seed);
+      Random random = new Random(new SplittableRandom(seed).nextLong());
       boolean hasTwoReplicas = random.nextBoolean();
       boolean hasOlderValue = random.nextBoolean();
       String life =
@@ -69,9 +70,9 @@ class ServedAbortsLawTest {
   /** No time passes, so no cleaner removes a marker or a tombstone that a replica still needs. */
   @Test
   void healthyReplicasAgreeAtAnyCheckpoints() {
-    int withDifferentCheckpoints = 0;
+    int differingPairs = 0;
     for (int seed = 0; seed < 3 * LIVES; seed++) {
-      Random random = new Random(seed);
+      Random random = new Random(new SplittableRandom(seed).nextLong());
       StringBuilder life =
           new StringBuilder(
               (random.nextBoolean() ? "brokers 3 | " : "")
@@ -84,13 +85,13 @@ class ServedAbortsLawTest {
         life.append(isAway ? " | kill " + follower : "").append(traffic(random));
         for (int replica = 1; replica <= 3; replica++) {
           if (!isAway || replica != follower) {
-            life.append(random.nextBoolean() ? " | roll " + replica : "")
+            life.append(random.nextInt(4) > 0 ? " | roll " + replica : "")
                 .append(random.nextBoolean() ? " | fullpass " + replica : "");
           }
         }
         life.append(isAway ? " | back " + follower : "")
             .append(random.nextInt(6) == 0 ? " | rebuild " + follower : "")
-            .append(random.nextInt(4) == 0 ? " | clean" : "");
+            .append(round > 2 && random.nextBoolean() ? " | clean" : "");
       }
       life.append(traffic(random));
       History history = History.history(life.toString());
@@ -113,10 +114,10 @@ class ServedAbortsLawTest {
             ComparedHistory.report(
                 new Aftermath(two, aftermath.truth(), aftermath.transactions(), aftermath.nowMs()));
         assertEquals(List.of(), ComparedHistory.findings(report), without + ": " + life);
-        withDifferentCheckpoints += two.get(0).records().equals(two.get(1).records()) ? 0 : 1;
+        differingPairs += two.get(0).records().equals(two.get(1).records()) ? 0 : 1;
       }
     }
-    assertTrue(withDifferentCheckpoints > LIVES, "too few of the logs differ");
+    assertTrue(differingPairs > LIVES, "only " + differingPairs + " pairs differ");
   }
 
   private static String traffic(Random random) {
