@@ -118,6 +118,10 @@ final class Operations {
   private List<Operation> of(FileAction type) {
     return switch (type) {
       case RESTORE_QUORUM -> List.of(STOP.of(Nodes.ALL), START_WHEN_SAFE.of(Nodes.ALL));
+      case RESET_CLEANER_CHECKPOINT ->
+          action.phase() == Phase.REPAIR_FILES
+              ? own(STOP)
+              : own(STOP, SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
       case RECREATE_TOPICS ->
           action.directories().keptByStart().isEmpty() ? List.of() : own(SIMULATE_START, START);
       default -> stopIfRequired();

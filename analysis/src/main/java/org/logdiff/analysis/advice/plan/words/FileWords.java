@@ -1,5 +1,6 @@
 package org.logdiff.analysis.advice.plan.words;
 
+import static org.logdiff.analysis.advice.plan.Operation.Type.SIMULATE_START;
 import static org.logdiff.analysis.advice.plan.Operation.Type.START;
 import static org.logdiff.analysis.advice.plan.Operation.Type.START_WHEN_SAFE;
 import static org.logdiff.analysis.advice.plan.Operation.Type.STOP;
@@ -404,6 +405,9 @@ record FileWords(Subject subject) {
                 CheckpointEntries.resetCleaner(subject.directories()));
     return (restarts
             ? advice
+                .say("On its host, simulate its start.", HostCommands.SIMULATE_START_IN_CLUSTER)
+                .asking(SIMULATE_START)
+                .ifFails("If logdiff start reports a fault, follow its plan first.")
                 .say("Start " + broker + ", and wait until it is back in the ISR before you go on.")
                 .asking(START, WAIT_UNTIL_IN_ISR)
             : advice)
