@@ -27,6 +27,7 @@ import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
 import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
 import org.logdiff.analysis.diagnosis.check.start.StartFindings;
 import org.logdiff.analysis.diagnosis.cleaner.outliving.OutlivingFinding;
+import org.logdiff.analysis.diagnosis.cleaner.outliving.PassedTombstones;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
@@ -141,7 +142,7 @@ final class PartitionCheckup {
       ReplicaWalk walk = new ReplicaWalk(replica, checks, level != CheckLevel.QUICK, spare);
       walk.tell(done -> progress.done(done, replica.sizeBytes()));
       if (target.isWhole() && level != CheckLevel.QUICK) {
-        new OutlivingFinding(replica, configuration, Optional.empty())
+        new OutlivingFinding(new PassedTombstones(replica, configuration), Optional.empty())
             .find(context.partition(), topicId, KEY_MEMORY)
             .ifPresent(findings::add);
       }

@@ -11,7 +11,6 @@ import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.cleaner.outliving.OutlivingValues.ReturningKey;
 import org.logdiff.analysis.evidence.bulk.ListWriter;
 import org.logdiff.analysis.evidence.bulk.Scratch;
-import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
@@ -45,10 +44,9 @@ public final class OutlivingFinding {
   /**
    * @param scratch takes the list of all keys; empty if a few examples are enough
    */
-  public OutlivingFinding(
-      Replica replica, TopicConfiguration configuration, Optional<Scratch> scratch) {
-    this.replica = replica;
-    passed = new PassedTombstones(replica, configuration);
+  public OutlivingFinding(PassedTombstones passed, Optional<Scratch> scratch) {
+    this.passed = passed;
+    replica = passed.replica();
     all =
         scratch.map(
             store ->

@@ -1,7 +1,10 @@
 package org.logdiff.analysis.diagnosis.cleaner.outliving;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
+import com.dynatrace.hash4j.hashing.Hashing;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.key.HashRange;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.LatestOffsets;
@@ -19,6 +23,7 @@ import org.logdiff.analysis.evidence.replica.walk.MarkerReader;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
 
 /**
  * Finds the keys of one replica that come back when their tombstones expire: the key's last
@@ -33,6 +38,9 @@ public final class OutlivingValues {
 
   private static final long HAS_VALUE = -2;
 
+  private static final Hasher64 QUICK_HASHER = Hashing.komihash5_0();
+  private static final int FILTER_BITS = 1 << 20;
+
   private final PassedTombstones passed;
   private final Replica replica;
   private final PagePool memory;
@@ -40,6 +48,9 @@ public final class OutlivingValues {
 
   /** By producer, the first and last offsets of the transactions that are aborted or open. */
   private final Map<Long, NavigableMap<Long, Long>> uncommitted = new HashMap<>();
+
+  /** Spares most records the slower search of the table. */
+  private final BitSet noted = new BitSet();
 
   private long lastTombstone = -1;
   private long found;
@@ -104,21 +115,43 @@ public final class OutlivingValues {
     }
   }
 
+  /** Reads only the headers of the batches that cannot have such a tombstone. */
   private void noteTombstones(HashRange range, LatestOffsets states) throws IOException {
     boolean decodesAll = passed.mayLackDeleteHorizon();
-    walk(
-        passed.checkpoint() - 1,
-        batch -> {
-          if ((decodesAll || batch.hasDeleteHorizon()) && open(batch)) {
-            while (nextRecord()) {
-              if (!records.hasValue() && isPassed(batch) && range.contains(key())) {
-                states.put(key(), NO_VALUE);
-                lastTombstone = Math.max(lastTombstone, records.offset());
-              }
-            }
+    noted.clear();
+    SegmentCursor header = SegmentCursor.ofHeaders();
+    SegmentCursor batch = new SegmentCursor();
+    for (Segment segment : replica.segments()) {
+      header.open(segment.log(), segment.baseOffset());
+      while (segment.baseOffset() < passed.checkpoint()
+          && !states.isFull()
+          && header.next() != null) {
+        if (header.kind() == SpanKind.BATCH
+            && !header.isControl()
+            && (decodesAll || header.hasDeleteHorizon())) {
+          long position = header.position();
+          batch.open(
+              segment.log(),
+              segment.baseOffset(),
+              position,
+              position + header.length(),
+              segment.baseOffset());
+          if (batch.next() == SpanKind.BATCH && open(batch)) {
+            noteTombstones(batch, range, states);
           }
-          return !states.isFull();
-        });
+        }
+      }
+    }
+  }
+
+  private void noteTombstones(SegmentCursor batch, HashRange range, LatestOffsets states) {
+    while (nextRecord()) {
+      if (!records.hasValue() && isPassed(batch) && range.contains(key())) {
+        states.put(key(), NO_VALUE);
+        noted.set(bitOfKey());
+        lastTombstone = Math.max(lastTombstone, records.offset());
+      }
+    }
   }
 
   /**
@@ -133,7 +166,9 @@ public final class OutlivingValues {
         batch -> {
           if (isCommitted(batch) && open(batch)) {
             while (nextRecord()) {
-              follow(states, batch);
+              if (noted.get(bitOfKey())) {
+                follow(states, batch);
+              }
             }
           }
           return isExact || found == 0;
@@ -230,6 +265,11 @@ public final class OutlivingValues {
       }
     }
     return false;
+  }
+
+  private int bitOfKey() {
+    return (int) QUICK_HASHER.hashBytesToLong(records.array(), records.keyAt(), records.keyLength())
+        & (FILTER_BITS - 1);
   }
 
   private KeyHash key() {

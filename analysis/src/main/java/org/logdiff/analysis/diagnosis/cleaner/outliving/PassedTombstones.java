@@ -113,7 +113,7 @@ public final class PassedTombstones {
    * directory, or a pause, during which plans replace directories. Without either, the tombstones
    * are found once the next pass has set their delete horizon.
    */
-  boolean mayLackDeleteHorizon() {
+  public boolean mayLackDeleteHorizon() {
     return isCheckpointOfSegments
         && (pausedMs != Long.MAX_VALUE
             || !replica.isSegmentBase(checkpoint)

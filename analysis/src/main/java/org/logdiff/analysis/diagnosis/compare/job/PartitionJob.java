@@ -18,7 +18,6 @@ import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.ReportedSettings;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
 import org.logdiff.analysis.diagnosis.check.start.ReplicaStarts;
-import org.logdiff.analysis.diagnosis.cleaner.outliving.OutlivingFinding;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
 import org.logdiff.analysis.diagnosis.compare.PartitionComparison;
 import org.logdiff.analysis.diagnosis.compare.cluster.Witnesses;
@@ -33,6 +32,7 @@ import org.logdiff.analysis.diagnosis.compare.evidence.Observations;
 import org.logdiff.analysis.diagnosis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.diagnosis.compare.finding.ElectionFindings;
 import org.logdiff.analysis.diagnosis.compare.finding.LostCommittedEnds;
+import org.logdiff.analysis.diagnosis.compare.finding.OutlivingFindings;
 import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.diagnosis.compare.finding.WrittenKeys;
 import org.logdiff.analysis.diagnosis.compare.impact.ExpiredEntries;
@@ -54,7 +54,6 @@ import org.logdiff.analysis.evidence.replica.ReplicaOpener;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.evidence.replica.SmallFiles;
 import org.logdiff.analysis.evidence.replica.Unreadable;
-import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.request.GivenBrokers;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
@@ -322,7 +321,9 @@ public final class PartitionJob {
       compared.setCoverage(coverage);
 
       compared.setFindings(exhibits.named(compared.findings()));
-      addOutlivingValues(compared, examined, scratch, share.memory());
+      new OutlivingFindings(
+              examined, witnesses.configurationOf(partition, topicId, request.config()))
+          .addTo(compared, scratch, share.memory());
       work.sequel().examined(compared, examined, share.memory(), witnesses);
       compared.addFindings(cleanersThatStandStill(examined));
       compared.addFindings(
@@ -426,18 +427,6 @@ public final class PartitionJob {
     AtomicLong done = new AtomicLong();
     String name = Shown.partition(partition) + ": " + step;
     return bytes -> work.progress().advanced(name, done.addAndGet(bytes), total);
-  }
-
-  private void addOutlivingValues(
-      PartitionDraft compared, ExaminedPartition examined, Scratch scratch, PagePool memory)
-      throws IOException {
-    TopicConfiguration configuration =
-        work.witnesses().configurationOf(partition, examined.topicId(), work.request().config());
-    for (Replica replica : examined.replicas()) {
-      new OutlivingFinding(replica, configuration, Optional.of(scratch))
-          .find(compared.partition(), compared.topicId(), memory)
-          .ifPresent(finding -> compared.addFindings(List.of(finding)));
-    }
   }
 
   /** By the configuration that the evidence shows last. */
