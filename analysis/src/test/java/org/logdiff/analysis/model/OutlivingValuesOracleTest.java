@@ -29,7 +29,7 @@ import org.logdiff.samples.Effort;
  */
 class OutlivingValuesOracleTest {
   private static final int LIVES = Effort.of(25, 200);
-  private static final TopicConfig CONFIG = TopicConfig.standard().withKeysPerPass(12);
+  private static final TopicConfig CONFIG = TopicConfig.standard().withKeysPerPass(10);
 
   /** KAFKA-21410 needs a pass that begins at an entry of the offset index, behind an ABORT. */
   private static final String LONG_VALUE = "v".repeat(1500);
@@ -62,12 +62,12 @@ class OutlivingValuesOracleTest {
 
   private static String life(Random random) {
     StringBuilder life = new StringBuilder("first=0");
-    for (int step = random.nextInt(8, 30); step > 0; step--) {
-      int producer = random.nextInt(3);
+    for (int step = random.nextInt(20, 40); step > 0; step--) {
+      int producer = Math.min(1, random.nextInt(5));
       life.append(producer == 0 ? " |" : " | p" + producer + ": begin");
       for (int record = random.nextInt(1, 5); record > 0; record--) {
         life.append(
-            " k" + random.nextInt(30) + "=" + (random.nextInt(3) == 0 ? "-" : LONG_VALUE + step));
+            " k" + random.nextInt(20) + "=" + (random.nextInt(3) == 0 ? "-" : LONG_VALUE + step));
       }
       life.append(producer == 0 ? "" : random.nextInt(3) == 0 ? " abort" : " commit");
     }

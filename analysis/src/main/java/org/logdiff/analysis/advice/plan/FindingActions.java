@@ -52,6 +52,7 @@ import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.ByProducer;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
@@ -324,7 +325,9 @@ final class FindingActions {
   }
 
   private boolean isDown(AssessedReplica replica) {
-    return assessment.isStopped(replica) || assessment.isAboutToStart(replica);
+    return assessment.isStopped(replica)
+        || assessment.isAboutToStart(replica)
+        || assessment.placement().presenceOf(replica.broker()) == BrokerCopy.Presence.DOWN;
   }
 
   void rebuildLeaderEpochs(AssessedReplica replica, Finding finding) {
