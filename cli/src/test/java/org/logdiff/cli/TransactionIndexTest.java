@@ -68,9 +68,19 @@ class TransactionIndexTest {
   void aCopyOfARunningBrokerMayHaveReadTheIndexFirst() throws IOException {
     copiedWhileRunning(LAST_WRITE_MS - 600);
     Files.delete(broker.resolve("foo-0/00000000000000000268.snapshot"));
-    onRunning("compare").assertIs(0, EXCUSED);
-    onRunning("check").assertIs(0, EXCUSED);
+    onRunning("compare").assertIs(3, EXCUSED);
+    onRunning("check").assertIs(3, EXCUSED);
     assertFalse(onAll("key k6", "-p", "foo-0").text().contains("serves the aborted"));
+  }
+
+  @Test
+  void aMarkerAboveTheHighWatermarkIsOnlyNamed() throws IOException {
+    Path checkpoint = broker.resolve("replication-offset-checkpoint");
+    Files.writeString(checkpoint, Files.readString(checkpoint).replace("foo 0 268", "foo 0 266"));
+    copiedWhileRunning(LAST_WRITE_MS - 600);
+    Files.delete(broker.resolve("foo-0/00000000000000000268.snapshot"));
+    onRunning("compare").assertIs(0, EXCUSED);
+    run("check", broker, "-p", "foo-0", "--brokers-were", "running").assertIs(0, EXCUSED);
   }
 
   @Test
@@ -95,8 +105,7 @@ class TransactionIndexTest {
     }
     Printed printed = onAll("compare", "-p", "foo-0");
     assertFalse(printed.text().contains("transaction-index-missing-entry"), printed.text());
-    printed.assertIs(printed.status(), "no copy has a .txnindex file");
-    printed.assertIs(printed.status(), "Left out: ");
+    printed.assertIs(3, "no copy has a .txnindex file");
   }
 
   @Test

@@ -110,10 +110,12 @@ final class FindingActions {
         && !finding.detail().divergence().survivesTruncation();
   }
 
-  /** A wrong or unfounded entry can show that the log has lost a marker; these cannot. */
+  /** A wrong or unfounded entry of a .txnindex can show a lost marker; these cannot. */
   static boolean isOfIndexAlone(Finding finding) {
     return finding.kind() == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
-        || finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX;
+        || finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX
+        || finding.kind() == FindingKind.OFFSET_INDEX_WRONG_ENTRY
+        || finding.kind() == FindingKind.TIME_INDEX_WRONG_ENTRY;
   }
 
   /** Whether there are findings, and all of them are damage that can be cut out of the log. */

@@ -170,13 +170,12 @@ public record KeyRepair(
   }
 
   /**
-   * @param orIndexes whether a transaction index may be faulty too. The disputed keys go by each
-   *     replica's own index, so such a fault hides no key.
+   * @param orIndexes whether an index may be faulty too. The disputed keys go by each replica's own
+   *     log and transaction index, so such a fault hides no key.
    */
   private static boolean differsOnlyIn(Assessment partition, boolean orIndexes) {
     DifferingKeys keys = partition.facts().comparison().differingKeys();
-    Predicate<Finding> isOfIndex =
-        each -> orIndexes && KindTable.isFaultOfTransactionIndex(each.kind());
+    Predicate<Finding> isOfIndex = each -> orIndexes && KindTable.isFaultOfIndex(each.kind());
     return partition.findings().stream().anyMatch(isOfIndex.or(KindMeaning::asksWhoIsCorrect))
         && !partition.isMetadataLog()
         && !partition.hasUnreadableReplica()
@@ -211,8 +210,7 @@ public record KeyRepair(
         || partition.findings().stream()
             .anyMatch(
                 each ->
-                    replica.name().equals(each.replica())
-                        && KindTable.isFaultOfTransactionIndex(each.kind()))
+                    replica.name().equals(each.replica()) && KindTable.isFaultOfIndex(each.kind()))
         || (!own.isEmpty() && (partition.isStopped(replica) || partition.isOutOfSync(replica)))) {
       return Need.REBUILD_FROM_OTHER;
     }

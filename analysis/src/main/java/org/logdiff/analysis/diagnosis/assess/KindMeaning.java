@@ -13,7 +13,7 @@ public enum KindMeaning {
   AT_RISK,
   /** It has lost records by damage, or by nothing that is known. */
   LOST_RECORDS,
-  /** Its log or its transaction index is broken, as its own files show. */
+  /** Its log or one of its indexes is broken, as its own files show. */
   BROKEN_FILES,
   /** The replicas contradict each other. One that is named has records that only it has. */
   CONTRADICTION,

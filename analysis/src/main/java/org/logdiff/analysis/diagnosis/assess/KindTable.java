@@ -224,6 +224,8 @@ public record KindTable(
       case TRANSACTION_INDEX_MISSING_ENTRY,
           TRANSACTION_INDEX_UNFOUNDED_ENTRY,
           TRANSACTION_INDEX_WRONG_ENTRY,
+          OFFSET_INDEX_WRONG_ENTRY,
+          TIME_INDEX_WRONG_ENTRY,
           OFFSET_OUT_OF_ORDER,
           LEADER_EPOCH_OUT_OF_ORDER,
           DAMAGED_TRANSACTION_INDEX,
@@ -234,16 +236,18 @@ public record KindTable(
               Lack.NONE,
               Divergence.NONE,
               NO_EVENT,
-              kind == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
-                  ? Consequence.ABORTED_RECORDS_ARE_SERVED
-                  : Consequence.NONE,
+              switch (kind) {
+                case TRANSACTION_INDEX_MISSING_ENTRY -> Consequence.ABORTED_RECORDS_ARE_SERVED;
+                case OFFSET_INDEX_WRONG_ENTRY -> Consequence.FETCHES_MISS_RECORDS;
+                case TIME_INDEX_WRONG_ENTRY -> Consequence.TIME_LOOKUPS_GO_WRONG;
+                default -> Consequence.NONE;
+              },
               FollowUp.NONE);
       case SNAPSHOT_AHEAD_OF_OFFSET,
           SNAPSHOT_MISMATCH,
           UNDECODABLE_BATCH,
           UNDECODABLE_PAYLOAD,
           LEADER_EPOCH_CHECKPOINT_MISMATCH,
-          OFFSET_INDEX_WRONG_ENTRY,
           DAMAGED_METADATA_SNAPSHOT,
           DAMAGED_PARTITION_METADATA,
           DAMAGED_META_PROPERTIES,
@@ -281,7 +285,6 @@ public record KindTable(
           COORDINATOR_EPOCH_BACKWARDS,
           OFFSET_OVERFLOW,
           NULL_KEY_IN_COMPACTED_TOPIC,
-          TIME_INDEX_WRONG_ENTRY,
           SPARSE_INDEX,
           MISSING_INDEX,
           DAMAGED_INDEX,
@@ -608,10 +611,12 @@ public record KindTable(
         || meaning == KindMeaning.GONE_BEFORE_CATCH_UP;
   }
 
-  /** Whether the replica's transaction index gives some transaction the wrong outcome. */
-  static boolean isFaultOfTransactionIndex(FindingKind kind) {
+  /** Whether an index of the replica makes its broker serve something else than the log has. */
+  static boolean isFaultOfIndex(FindingKind kind) {
     return switch (kind) {
-      case TRANSACTION_INDEX_MISSING_ENTRY,
+      case OFFSET_INDEX_WRONG_ENTRY,
+          TIME_INDEX_WRONG_ENTRY,
+          TRANSACTION_INDEX_MISSING_ENTRY,
           TRANSACTION_INDEX_UNFOUNDED_ENTRY,
           TRANSACTION_INDEX_WRONG_ENTRY,
           DAMAGED_TRANSACTION_INDEX ->

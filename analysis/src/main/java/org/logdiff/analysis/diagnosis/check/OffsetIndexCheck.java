@@ -48,6 +48,7 @@ final class OffsetIndexCheck implements IndexCheck {
   private final Replica replica;
   private final boolean isCleanlyStopped;
 
+  private Path log;
   private Path file;
   private OffsetIndex index;
 
@@ -71,6 +72,7 @@ final class OffsetIndexCheck implements IndexCheck {
   @Override
   public void segment(int segment) throws IOException {
     baseOffset = replica.segments().get(segment).baseOffset();
+    log = replica.segments().get(segment).log().path();
     isActive = findings.context().isActive(segment);
     SegmentIndex<OffsetIndex> opened = SegmentIndex.open(findings, segment, KIND);
     file = opened.file();
@@ -95,17 +97,22 @@ final class OffsetIndexCheck implements IndexCheck {
 
   @Override
   public void batch(WalkedBatch batch, WalkedLog before) {
-    at(batch.position(), batch.baseOffset());
+    reach(batch.position(), batch.baseOffset());
   }
 
   @Override
   public void passed(OrdinaryBatches batches) {
-    at(batches.latestPosition(), batches.latestBaseOffset());
+    reach(batches.latestPosition(), batches.latestBaseOffset());
   }
 
   @Override
   public long wantedPosition() {
-    return next < entries.length ? index.entry(entries[next]).position() : Long.MAX_VALUE;
+    return positionOf(next);
+  }
+
+  /** Of the segment's entries by ascending position; {@code MAX_VALUE} after the last. */
+  long positionOf(int entry) {
+    return entry < entries.length ? index.entry(entries[entry]).position() : Long.MAX_VALUE;
   }
 
   @Override
@@ -116,7 +123,8 @@ final class OffsetIndexCheck implements IndexCheck {
     }
   }
 
-  private void at(long position, long batchOffset) {
+  /** A batch. Those that no entry points at or before may be left out. */
+  void reach(long position, long batchOffset) {
     while (isBelow(position)) {
       if (!isAfterDamage) {
         wrong("no batch starts there");
@@ -144,11 +152,15 @@ final class OffsetIndexCheck implements IndexCheck {
     }
   }
 
-  /** What lies behind the log's end is told of the log if offset and position both do. */
   @Override
   public void endOfSegment(WalkedLog state) {
+    endBefore(state.nextOffset());
+  }
+
+  /** What lies behind the log's end is told of the log if offset and position both do. */
+  void endBefore(long nextOffset) {
     for (; next < entries.length && !isAfterDamage; next++) {
-      boolean isBeyond = index.entry(entries[next]).offset(baseOffset) >= state.nextOffset();
+      boolean isBeyond = index.entry(entries[next]).offset(baseOffset) >= nextOffset;
       if (!isBeyond || isActive && isCleanlyStopped) {
         wrong("the log ends before that position");
       }
@@ -172,7 +184,7 @@ final class OffsetIndexCheck implements IndexCheck {
                     + " says: offset "
                     + entry.offset(baseOffset)
                     + " at position "
-                    + entry.position()
+                    + replica.originalPosition(log, entry.position())
                     + "; "
                     + why)
             .effect(

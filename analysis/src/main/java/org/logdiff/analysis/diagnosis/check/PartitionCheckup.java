@@ -240,8 +240,7 @@ final class PartitionCheckup {
 
   /**
    * What only the account shows: gaps that no cleaner explains, and a log that contradicts the
-   * metadata. A running broker changes its checkpoints while it is read, so only certain gaps count
-   * there.
+   * metadata.
    */
   private void addAbsentOffsets(Replica replica, ReplicaFindings findings) throws IOException {
     if (notes.stream().anyMatch(note -> note.has(NotExamined.Cause.ABSENT_OFFSETS))
@@ -258,21 +257,12 @@ final class PartitionCheckup {
     for (Entry entry : own.entries()) {
       boolean isOpen =
           switch (entry.reason()) {
-            case MISSING -> replica.covers(entry.offsets().first());
-            case PERHAPS_MISSING ->
-                replica.covers(entry.offsets().first()) && !isInUse && !metadata.isSilent();
             case END_UNKNOWN -> !isInUse && !replica.copy().wasRunning();
             case PERHAPS_OTHER_PARTITION -> !isInUse;
-            default -> false;
+            default -> entry.isOpenGapIn(replica, isInUse, metadata);
           };
       if (isOpen) {
-        notes.add(
-            new NotExamined(
-                replica.name(),
-                "whether the log is complete",
-                entry
-                    + ". If this is a copy, see whether the broker has other files. Otherwise run logdiff start",
-                true));
+        notes.add(entry.openNote(replica.name()));
       }
     }
   }

@@ -88,7 +88,7 @@ final class TimeIndexCheck implements IndexCheck {
    *
    * @param timestamp the largest of it and of those between it and the batch told before
    */
-  private void reach(long batchOffset, long lastOffset, long timestamp) {
+  void reach(long batchOffset, long lastOffset, long timestamp) {
     while (index != null
         && next < index.entryCount()
         && index.entry(next).offset(baseOffset) < batchOffset) {
@@ -110,8 +110,13 @@ final class TimeIndexCheck implements IndexCheck {
 
   @Override
   public long wantedOffset() {
-    return index != null && next < index.entryCount()
-        ? index.entry(next).offset(baseOffset)
+    return offsetOf(next);
+  }
+
+  /** Of the segment's entries; {@code MAX_VALUE} after the last. */
+  long offsetOf(int entry) {
+    return index != null && entry < index.entryCount()
+        ? index.entry(entry).offset(baseOffset)
         : Long.MAX_VALUE;
   }
 
@@ -124,6 +129,10 @@ final class TimeIndexCheck implements IndexCheck {
 
   @Override
   public void endOfSegment(WalkedLog state) {
+    endOfLog();
+  }
+
+  void endOfLog() {
     if (index == null) {
       return;
     }

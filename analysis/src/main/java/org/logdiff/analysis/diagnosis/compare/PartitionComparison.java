@@ -116,20 +116,26 @@ public final class PartitionComparison implements AutoCloseable {
     return draft;
   }
 
-  /** Consumers learn from the transaction index what was aborted, and not from the markers. */
+  /** A broker finds records by its indexes, and also learns from them what was aborted. */
   private void addIndexFindings(PartitionDraft draft) throws IOException {
     PartitionContext context = evidence.context();
+    boolean isCompacted = context.cluster().policy() == ClusterWord.Policy.COMPACTED;
     List<NotExamined> ofIndexes = new ArrayList<>();
     draft.addFindings(
         new ComparedIndexCheck(
                 draft.partition(),
                 draft.topicId(),
-                context.cluster().policy() == ClusterWord.Policy.COMPACTED,
+                isCompacted,
                 evidence.survey().events,
                 evidence.survey().byProducer,
                 evidence.survey().nobody)
             .findings(context.replicas(), context.ranges(), notes, ofIndexes));
-    draft.addNotes(ofIndexes);
+    draft.addFindings(
+        evidence
+            .survey()
+            .segments
+            .findings(draft.partition(), draft.topicId(), isCompacted, ofIndexes));
+    draft.addNotes(ofIndexes.stream().distinct().toList());
   }
 
   /** Passes the findings that were added to the draft through {@link CopyDoubts}, too. */
@@ -354,6 +360,11 @@ public final class PartitionComparison implements AutoCloseable {
         context.lastStableOffsets(),
         List.of(evidence.survey().lacking),
         walk);
+  }
+
+  /** After {@link #run}, and until it is closed. */
+  public PartitionEvidence evidence() {
+    return evidence;
   }
 
   @Override

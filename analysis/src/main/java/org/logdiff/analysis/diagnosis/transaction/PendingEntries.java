@@ -112,18 +112,23 @@ public final class PendingEntries {
   }
 
   /**
+   * Consumers can have reached a marker below the high watermark, so a broker that really lacks its
+   * entry serves them wrongly. The verdict is open if only the order of the copying speaks against
+   * that.
+   *
    * @param markers from the first to the last one whose entry is pending
    */
   public NotExamined noteOn(OffsetRange markers) {
     return new NotExamined(
-        replica.name(),
-        markers.count() == 1
-            ? "the .txnindex entry of the ABORT at offset " + markers.first()
-            : "the .txnindex entries of the ABORTs at offsets %d-%d"
-                .formatted(markers.first(), markers.last()),
-        isRecovered()
-            ? "missing after the crash, but log recovery builds the index again"
-            : "missing in this copy, which may have read the index before the broker wrote there. A later copy or --bootstrap-server can tell",
-        false);
+            replica.name(),
+            markers.count() == 1
+                ? "the .txnindex entry of the ABORT at offset " + markers.first()
+                : "the .txnindex entries of the ABORTs at offsets %d-%d"
+                    .formatted(markers.first(), markers.last()),
+            isRecovered()
+                ? "missing after the crash, but log recovery builds the index again"
+                : "missing in this copy, which may have read the index before the broker wrote there. A later copy or --bootstrap-server can tell",
+            !isRecovered() && markers.first() < replica.highWatermark().orElse(Long.MAX_VALUE))
+        .withCause(isRecovered() ? NotExamined.Cause.OTHER : NotExamined.Cause.LEFT_OUT_INPUT);
   }
 }

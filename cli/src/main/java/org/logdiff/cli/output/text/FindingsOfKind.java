@@ -128,6 +128,9 @@ final class FindingsOfKind implements CauseParagraph {
                   + who
                   + (PlacedFinding.areProven(findings) ? "" : " may")
                   + " get aborted records.";
+          case FETCHES_MISS_RECORDS -> "Fetches from " + who + " can fail or skip records.";
+          case TIME_LOOKUPS_GO_WRONG ->
+              "Lookups by timestamp on " + who + " can return the wrong offset.";
           case GROUPS_LOSE_OFFSETS ->
               "Consumer groups lose their offsets once the brokers have restarted.";
           case LOG_END_IS_UNREACHABLE -> "Consumers may never reach the log end.";

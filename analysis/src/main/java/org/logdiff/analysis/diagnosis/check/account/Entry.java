@@ -2,6 +2,9 @@ package org.logdiff.analysis.diagnosis.check.account;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
@@ -65,6 +68,25 @@ public record Entry(
         && (reason == Reason.RETENTION_LOWERED
             || reason == Reason.RETENTION_RAISED_AGAIN
             || reason == Reason.DELETION_UNEXPLAINED);
+  }
+
+  /**
+   * Whether they lie within a replica's log, and may be lost. A running broker changes its
+   * checkpoints while it is read, so only certain gaps count there.
+   */
+  public boolean isOpenGapIn(Replica replica, boolean isInUse, ClusterMetadataLog metadata) {
+    return replica.covers(offsets.first())
+        && (reason == Reason.MISSING
+            || (reason == Reason.PERHAPS_MISSING && !isInUse && !metadata.isSilent()));
+  }
+
+  public NotExamined openNote(String replica) {
+    return new NotExamined(
+        replica,
+        "whether the log is complete",
+        this
+            + ". If this is a copy, see whether the broker has other files. Otherwise run logdiff start",
+        true);
   }
 
   Entry limitedTo(OffsetRange part) {

@@ -28,11 +28,10 @@ import org.logdiff.format.layout.PartitionDirectory;
 public final class ComparedIndexCheck {
   private static final NotExamined NOT_COPIED =
       new NotExamined(
-              null,
-              "the transaction indexes",
-              "no copy has a .txnindex file, although transactions were aborted. If the brokers lack these files too, consumers get aborted records",
-              false)
-          .withCause(NotExamined.Cause.LEFT_OUT_INPUT);
+          null,
+          "the transaction indexes",
+          "no copy has a .txnindex file, although transactions were aborted. If the brokers lack these files too, consumers get aborted records",
+          true);
 
   private final String partition;
   private final String topicId;

@@ -51,7 +51,7 @@ import org.logdiff.format.layout.LogFileName;
  * </table>
  *
  * <p>That transaction may have begun after the ABORT: a follower takes all batches of a fetch into
- * its producer state before it makes the entries.
+ * its producer state before it makes the entries. It may also have been truncated since.
  *
  * <p>Nothing is said of an ABORT if damage between its data and it can hide another end.
  *
@@ -288,10 +288,26 @@ public final class TransactionIndexCheck implements BatchCheck {
       }
     } else if (stored != (first == WalkedLog.NONE ? abort.offset() + 1 : first)
         && !log.showsDataAt(stored, entry.producerId())
-        && !canBeginTransaction(stored, entry.producerId())) {
+        && !canBeginTransaction(stored, entry.producerId())
+        && !mayBeTruncated(entry)) {
       String why = "no transaction of another producer began at " + stored;
       findings.add(wrong(numbered, abort, log, why, "G"));
     }
+  }
+
+  /**
+   * Whether the batch at an entry's last stable offset can have been truncated since, without harm.
+   * {@code TransactionIndex.truncateTo} keeps the entry, and a new leader epoch begins where the
+   * log was cut. A search that ends at the entry misses the aborted transactions that begin below
+   * it.
+   */
+  private boolean mayBeTruncated(AbortedTxn entry) {
+    long marker = entry.lastOffset();
+    long stored = entry.lastStableOffset();
+    return replica.leaderEpochs().entries().stream()
+            .anyMatch(epoch -> marker < epoch.startOffset() && epoch.startOffset() <= stored)
+        && replica.abortedEntries().stream()
+            .noneMatch(later -> later.lastOffset() > marker && later.firstOffset() < stored);
   }
 
   /** Whether a transaction can have begun at an offset: in a gap, but not beyond the log end. */

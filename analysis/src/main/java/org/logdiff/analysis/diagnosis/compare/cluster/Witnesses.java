@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
+import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.Leadership;
@@ -42,6 +43,7 @@ import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.fetched.FetchedCluster;
+import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.MetadataLogEnd;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaSource;
@@ -86,6 +88,7 @@ public final class Witnesses {
   private final BrokerCopies copies;
   private final Coordinators coordinators;
   private final int threads;
+  private final Map<Path, BrokerAccount> accounts = new HashMap<>();
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
   private StoppedBrokers stopped;
@@ -140,6 +143,16 @@ public final class Witnesses {
       stopped = new StoppedBrokers(view, brokersByLogDir, metadata(), copies);
     }
     return stopped;
+  }
+
+  /** The account of a log dir's records. */
+  public synchronized BrokerAccount accountOf(LogDir logDir) throws IOException {
+    BrokerAccount account = accounts.get(logDir.path());
+    if (account == null) {
+      account = new BrokerAccount(view, List.of(logDir.path()), metadata(), given);
+      accounts.put(logDir.path(), account);
+    }
+    return account;
   }
 
   /** The cluster metadata's word on a partition. */

@@ -23,6 +23,7 @@ import org.logdiff.format.message.InternalTopic;
 public final class PartitionCoverage {
   private static final Set<EvidenceKind> MAY_HIDE_FAULT =
       EnumSet.of(
+          EvidenceKind.OFFSET_INDEXES,
           EvidenceKind.TRANSACTION_INDEXES,
           EvidenceKind.PRODUCER_SNAPSHOTS,
           EvidenceKind.LEADER_EPOCHS,

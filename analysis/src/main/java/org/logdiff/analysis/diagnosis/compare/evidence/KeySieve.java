@@ -209,7 +209,7 @@ public final class KeySieve {
       }
       table.restart(postponed.poll());
       walk.walk(
-          () -> survey.newScan(notedKeys),
+          () -> survey.newScanOfKeys(notedKeys),
           survey::drop,
           request.progress().apply(inRound(round + 1, postponed) + "comparing"));
     }

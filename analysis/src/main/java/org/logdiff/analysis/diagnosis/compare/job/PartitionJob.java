@@ -306,6 +306,9 @@ public final class PartitionJob {
         return empty(topicId);
       }
       if (VerdictRule.of(compared.findings(), compared.notExamined()) == Verdict.CONSISTENT) {
+        new OwnGaps(comparison.evidence(), witnesses, this::sourceOf).addTo(compared);
+      }
+      if (VerdictRule.of(compared.findings(), compared.notExamined()) == Verdict.CONSISTENT) {
         violations.addAll(
             witnesses
                 .stopped()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.logdiff.analysis.diagnosis.check.IndexedBatches;
 import org.logdiff.analysis.diagnosis.transaction.EventTable;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvents;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -48,6 +49,9 @@ public final class DifferenceScan implements AlignmentListener {
   boolean hasAmbiguousNotes;
 
   final ProducerEvents events;
+
+  /** Null in a further pass. */
+  final IndexedBatches indexed;
 
   /** See {@link Survey#lackedTransactional}. */
   final ProducerEvents lackedTransactional;
@@ -105,7 +109,12 @@ public final class DifferenceScan implements AlignmentListener {
    * @param tables gives empty ones, and sees to it that they are closed
    */
   DifferenceScan(
-      List<Replica> replicas, KeyNotes notes, EarlyNoting early, Supplier<EventTable> tables) {
+      List<Replica> replicas,
+      KeyNotes notes,
+      EarlyNoting early,
+      Supplier<EventTable> tables,
+      IndexedBatches indexed) {
+    this.indexed = indexed;
     events = new ProducerEvents(tables.get());
     lackedTransactional = new ProducerEvents(tables.get());
     this.notes = notes;
@@ -175,6 +184,9 @@ public final class DifferenceScan implements AlignmentListener {
       agreeingBatchOf[r] = -1;
       if ((mask & 1 << r) != 0) {
         epochOrder[r].add(batch);
+        if (indexed != null) {
+          indexed.add(alignment.cursor(r));
+        }
       }
     }
     int lackingMask = alignment.lacking(mask | alignment.standingAt(base), base);
@@ -263,6 +275,9 @@ public final class DifferenceScan implements AlignmentListener {
     nextOffset = last.span().nextOffset();
     for (EpochOrder order : epochOrder) {
       order.add(last.span());
+    }
+    if (indexed != null) {
+      indexed.addUpTo(last.span());
     }
   }
 

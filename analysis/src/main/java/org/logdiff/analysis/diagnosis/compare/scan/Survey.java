@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.logdiff.analysis.diagnosis.check.ComparedSegments;
 import org.logdiff.analysis.diagnosis.transaction.EventTable;
 import org.logdiff.analysis.diagnosis.transaction.EventsByProducer;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -28,6 +29,7 @@ public final class Survey implements AutoCloseable {
 
   public final List<Replica> replicas;
   public final EventTable events;
+  public final ComparedSegments segments;
 
   /** Known when the survey is finished. */
   public EventsByProducer byProducer;
@@ -91,6 +93,7 @@ public final class Survey implements AutoCloseable {
   public Survey(List<Replica> replicas, PagePool memory) {
     this.replicas = replicas;
     this.memory = memory;
+    segments = new ComparedSegments(replicas);
     early = new EarlyNoting(replicas);
     this.events = new EventTable(memory);
     lackedTransactional = new EventTable(memory);
@@ -111,9 +114,14 @@ public final class Survey implements AutoCloseable {
     }
   }
 
-  /** For one chunk; to be taken or dropped. May be called by several threads. */
+  /** For one chunk; to be taken. May be called by several threads. */
   public DifferenceScan newScan(KeyNotes notes) {
-    return new DifferenceScan(replicas, notes, early, this::newTable);
+    return new DifferenceScan(replicas, notes, early, this::newTable, segments.newChunk());
+  }
+
+  /** Likewise for a further pass; to be dropped. */
+  public DifferenceScan newScanOfKeys(KeyNotes notes) {
+    return new DifferenceScan(replicas, notes, early, this::newTable, null);
   }
 
   private EventTable newTable() {
@@ -131,6 +139,7 @@ public final class Survey implements AutoCloseable {
   /** Takes the next chunk's findings. */
   public void take(DifferenceScan scan) {
     join(scan);
+    segments.take(scan.indexed);
     if (scan.firstOffset() != Long.MIN_VALUE) {
       if (next != Long.MIN_VALUE && scan.firstOffset() > next) {
         nobody.add(next, scan.firstOffset() - 1);

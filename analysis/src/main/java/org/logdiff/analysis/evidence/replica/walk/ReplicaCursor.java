@@ -87,6 +87,11 @@ public final class ReplicaCursor {
     return replica.segments().get(segment);
   }
 
+  /** The number of that segment. */
+  public int segmentNumber() {
+    return segment;
+  }
+
   /** The current span. */
   public SegmentCursor span() {
     return spans;
