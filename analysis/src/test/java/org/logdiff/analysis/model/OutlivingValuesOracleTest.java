@@ -13,6 +13,8 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
@@ -28,17 +30,24 @@ import org.logdiff.samples.Effort;
  * keys that logdiff names must be those that later come back, and none may after the remedy.
  */
 class OutlivingValuesOracleTest {
-  private static final int LIVES = Effort.of(25, 200);
+  private static final int LIVES = Effort.of(24, 200);
   private static final TopicConfig CONFIG = TopicConfig.standard().withKeysPerPass(10);
 
   /** KAFKA-21410 needs a pass that begins at an entry of the offset index, behind an ABORT. */
   private static final String LONG_VALUE = "v".repeat(1500);
 
+  private static final String BUG =
+      "gone=1 | p1: begin ghost=1 abort | p1: begin"
+          + IntStream.range(0, 12)
+              .mapToObj(key -> " f" + key + "=" + LONG_VALUE)
+              .collect(Collectors.joining())
+          + " gone=- commit";
+
   @Test
   void theNamedKeysAreThoseThatComeBackWithoutAReset() throws IOException {
     int[] harmed = new int[2];
     for (int seed = 0; seed < LIVES; seed++) {
-      String life = life(new Random(seed));
+      String life = (seed % 3 == 1 ? BUG : "first=0") + life(new Random(seed));
       boolean hasOldCheckpoint = seed % 3 == 0;
       Aftermath aftermath = History.history(life).replay();
       try (RamDirectory directory = new RamDirectory()) {
@@ -61,7 +70,7 @@ class OutlivingValuesOracleTest {
   }
 
   private static String life(Random random) {
-    StringBuilder life = new StringBuilder("first=0");
+    StringBuilder life = new StringBuilder();
     for (int step = random.nextInt(20, 40); step > 0; step--) {
       int producer = Math.min(1, random.nextInt(5));
       life.append(producer == 0 ? " |" : " | p" + producer + ": begin");

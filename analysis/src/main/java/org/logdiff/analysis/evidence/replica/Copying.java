@@ -121,7 +121,8 @@ public enum Copying {
     long checkpointMs = cleanerCheckpointMs(replica);
     long firstMs = modifiedMs(replica.view(), replica.segments().get(0).log().path());
     // A pass that has begun goes on during a pause.
-    return (checkpointMs < firstMs - SAME_TIME_MS && replica.slim().isEmpty())
+    return (checkpointMs < firstMs - SAME_TIME_MS
+            && (replica.slim().isEmpty() || hasFileTimes(replica)))
         || pausedMs < firstMs - (hasFileTimes(replica) ? SAME_TIME_MS : BrokerCopy.ONE_COPYING_MS)
         || (copy.hasFileTimes()
             && Math.min(checkpointMs, pausedMs) < copy.fromMs() - BrokerCopy.ONE_COPYING_MS);
