@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyHistories;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
@@ -199,6 +200,11 @@ public final class KeyGroups implements AutoCloseable {
   /** The number of a key. Within a group, the keys are in the order of their numbers. */
   public int keyAt(int position) {
     return order.getInt(position, 0);
+  }
+
+  /** The numbers of a group's keys. */
+  public IntStream keysOf(Range group) {
+    return IntStream.rangeClosed(group.first(), group.last()).map(this::keyAt);
   }
 
   public KeyHistories histories() {

@@ -4,18 +4,22 @@ import static org.logdiff.analysis.diagnosis.compare.diagnosis.Support.ORDINARY;
 import static org.logdiff.analysis.diagnosis.compare.diagnosis.Support.POSSIBLE;
 
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.cleaner.TombstoneSkipping;
 import org.logdiff.analysis.diagnosis.cleaner.TombstoneSkipping.Chance;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.Cause;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseAcrossKeys;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseEvidence;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseWords;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Inquiry;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
+import org.logdiff.analysis.diagnosis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.TransactionUse;
 import org.logdiff.analysis.diagnosis.compare.scan.Survey;
@@ -30,9 +34,10 @@ import org.logdiff.analysis.report.OffsetRange;
  *
  * <p><b>In the files:</b> the logs fit {@link MissedTombstone}, and have transactions.
  *
- * <p><b>Ruled out</b> if a file shows that the tombstone was not transactional, or by {@link
- * TombstoneSkipping}. If it needs a smaller offset map than Kafka's default, it is only possible,
- * and is listed only if a holder has stayed in the ISR.
+ * <p><b>Ruled out</b> if a file shows that the tombstone was not transactional, if the gaps are too
+ * few for the tombstones of all such keys, or by {@link TombstoneSkipping}. If it needs a smaller
+ * offset map than Kafka's default, it is only possible, and is listed only if a holder has stayed
+ * in the ISR.
  *
  * <p>The example stages the same files with an outage that the metadata log does not record.
  *
@@ -56,9 +61,14 @@ import org.logdiff.analysis.report.OffsetRange;
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
  */
-public final class SkippedTombstone implements Cause {
+public final class SkippedTombstone implements CauseAcrossKeys {
   private final CauseEvidence evidence;
   private final List<TombstoneSkipping> byReplica;
+
+  /** The samples that no missed tombstone explains, but a skipped one. */
+  private final BitSet onlySkipped = new BitSet();
+
+  private boolean areGapsTooFew;
 
   SkippedTombstone(CauseEvidence evidence) {
     this.evidence = evidence;
@@ -125,6 +135,50 @@ public final class SkippedTombstone implements Cause {
     } else if (chance == Chance.ONLY_WITH_SMALLER_MAP && hasHolderInSync(difference)) {
       inquiry.addForHolder(POSSIBLE, new Event(true));
     }
+  }
+
+  @Override
+  public void noteSample(int key, List<PossibleCauses> explanations) {
+    // A later record of the key may be the tombstone, which then needs no gap.
+    long highestOffset = evidence.details().groups().highestOffset(key);
+    onlySkipped.set(
+        key,
+        explanations.stream()
+            .anyMatch(each -> isOnlySkipped(each) && each.difference().offset() == highestOffset));
+  }
+
+  private static boolean isOnlySkipped(PossibleCauses each) {
+    return each.tombstone() instanceof Tombstone.NoneFits && each.has(Event.class);
+  }
+
+  @Override
+  public void survey(CauseSearch.Keys keys) {
+    if (onlySkipped.isEmpty()) {
+      return;
+    }
+    KeyGroups groups = evidence.details().groups();
+    OffsetDemand demand = new OffsetDemand(evidence.details().gaps().all(), 0);
+    for (KeyGroups.Range group : groups.all()) {
+      if (groups.keysOf(group).anyMatch(onlySkipped::get)) {
+        groups.keysOf(group).mapToLong(groups::highestOffset).forEach(demand::addTombstoneAbove);
+      }
+    }
+    areGapsTooFew = demand.shortage().isPresent();
+  }
+
+  @Override
+  public List<PossibleCauses> revise(int key, List<PossibleCauses> some, CauseSearch search) {
+    return areGapsTooFew
+        ? some.stream().map(each -> isOnlySkipped(each) ? without(each) : each).toList()
+        : some;
+  }
+
+  private static PossibleCauses without(PossibleCauses each) {
+    return new PossibleCauses(
+        each.difference(),
+        each.tombstone(),
+        each.causes().stream().filter(cause -> !(cause.event() instanceof Event)).toList(),
+        each.inSync());
   }
 
   private boolean hasTransactions() {

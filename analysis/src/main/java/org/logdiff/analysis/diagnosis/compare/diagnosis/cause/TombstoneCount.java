@@ -107,10 +107,14 @@ final class TombstoneCount implements CauseAcrossKeys {
       return;
     }
     List<KeyGroups.Range> suspected =
-        LazyList.filter(groups.all(), group -> keysOf(group).anyMatch(mayBeDeleted::get));
+        LazyList.filter(groups.all(), group -> groups.keysOf(group).anyMatch(mayBeDeleted::get));
     OffsetDemand atMost = demandOfMarkers();
     suspected.forEach(
-        group -> keysOf(group).mapToLong(groups::highestOffset).forEach(atMost::addTombstoneAbove));
+        group ->
+            groups
+                .keysOf(group)
+                .mapToLong(groups::highestOffset)
+                .forEach(atMost::addTombstoneAbove));
     if (atMost.shortage().isEmpty()) {
       return;
     }
@@ -137,10 +141,6 @@ final class TombstoneCount implements CauseAcrossKeys {
         .forEach(rivals -> demands.get(rivals).addTombstoneAbove(valueOffset));
   }
 
-  private IntStream keysOf(KeyGroups.Range group) {
-    return IntStream.rangeClosed(group.first(), group.last()).map(groups::keyAt);
-  }
-
   /** Of the lowest and the highest value that has a gap above it. */
   private Set<Optional<Rivals>> rivalsAtEnds(KeyGroups.Range group, CauseSearch.Keys keys)
       throws IOException {
@@ -148,7 +148,8 @@ final class TombstoneCount implements CauseAcrossKeys {
     Set<Optional<Rivals>> atEnds = new HashSet<>();
     for (Comparator<Integer> order : List.of(byOffset, byOffset.reversed())) {
       int end =
-          keysOf(group)
+          groups
+              .keysOf(group)
               .filter(key -> gaps.intersects(groups.highestOffset(key) + 1, Long.MAX_VALUE))
               .boxed()
               .min(order)
