@@ -18,6 +18,8 @@ import org.logdiff.analysis.diagnosis.cleaner.CleaningPasses;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
 import org.logdiff.analysis.diagnosis.cleaner.LogState;
 import org.logdiff.analysis.diagnosis.cleaner.LogStateReader;
+import org.logdiff.analysis.diagnosis.cleaner.ReturningKeySearch;
+import org.logdiff.analysis.diagnosis.cleaner.ReturningKeys;
 import org.logdiff.analysis.diagnosis.cleaner.UnwritableOutputException;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
@@ -78,6 +80,7 @@ public final class CleaningReplay {
   private List<ConfigValue> values = List.of();
   private List<CleaningReport.Reason> obstacles = List.of();
   private OptionalLong expiredBelow = OptionalLong.empty();
+  private Optional<ReturningKeys> returningKeys = Optional.empty();
   private CleanerProfile profile;
   private boolean isProfileKnown;
   private CleaningPasses passes;
@@ -148,7 +151,8 @@ public final class CleaningReplay {
   }
 
   private void replay(ReplicaChoice choice, Replica replica) throws IOException {
-    ReplicaConfig settings = settings(choice, replica);
+    TopicConfiguration configuration = configuration(choice, replica);
+    ReplicaConfig settings = configuration.at(replica.nodeId(), request.atMs());
     values = settings.values();
     CleanerConfig config = CleanerConfig.of(settings);
     if (settings.mayBeCompacted()) {
@@ -162,9 +166,16 @@ public final class CleaningReplay {
     }
     LogState log = LogStateReader.read(replica, config, request.atMs());
     found = Optional.of(described(replica, log, config));
-    if (request.supposesPass()) {
-      log = LogStateReader.supposingPass(log);
-    }
+    makePasses(replica, request.supposesPass() ? LogStateReader.supposingPass(log) : log, settings);
+    returningKeys =
+        new ReturningKeySearch(log, passes, request.atMs() + config.deleteRetentionMs())
+            .in(partition.orElseThrow(), replica, configuration);
+  }
+
+  private void makePasses(Replica replica, LogState first, ReplicaConfig settings)
+      throws IOException {
+    CleanerConfig config = CleanerConfig.of(settings);
+    LogState log = first;
     List<Closeable> reopened = new ArrayList<>();
     try {
       for (int i = 0; i < request.passes(); i++) {
@@ -208,7 +219,7 @@ public final class CleaningReplay {
         .toList();
   }
 
-  private ReplicaConfig settings(ReplicaChoice choice, Replica replica) {
+  private TopicConfiguration configuration(ReplicaChoice choice, Replica replica) {
     String topic = choice.source().partition().topic();
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
@@ -229,7 +240,7 @@ public final class CleaningReplay {
     configuration
         .notes()
         .forEach(note -> notes.add(new NotExamined(replica.name(), "configuration", note, false)));
-    return configuration.at(replica.nodeId(), request.atMs());
+    return configuration;
   }
 
   private CleaningReport.CleanedReplica described(
@@ -275,7 +286,8 @@ public final class CleaningReplay {
         unread.addedTo(failures, notes),
         notes,
         obstacles,
-        expiredBelow);
+        expiredBelow,
+        returningKeys);
   }
 
   /** A running broker can delete a segment between the listing and the reading of its indexes. */

@@ -3,7 +3,10 @@ package org.logdiff.analysis.model;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 
 /**
  * One replica that no cleaner has visited, with values and tombstones of three producers who commit
@@ -18,10 +21,43 @@ public final class UncleanedTransactions extends KafkaPartition {
   public static UncleanedTransactions writtenTo(Path parent, SplittableRandom random)
       throws IOException, GeneralSecurityException {
     UncleanedTransactions partition = new UncleanedTransactions(random, parent);
-    if (!partition.liveThrough(partition::live)) {
+    partition.require(partition::live);
+    return partition;
+  }
+
+  /**
+   * The deleted keys that a consumer gets from the same log, once Kafka's cleaner has passed over
+   * it with an offset map of some size, and all tombstones have expired.
+   */
+  public static Set<String> keysThatComeBack(
+      Path parent, SplittableRandom random, int offsetMapBytes, int passes)
+      throws IOException, GeneralSecurityException {
+    UncleanedTransactions partition = new UncleanedTransactions(random, parent);
+    partition.require(() -> partition.liveAndCompact(offsetMapBytes, passes));
+    return partition.served().get(1).records().keySet().stream()
+        .filter(key -> !partition.produced().records().containsKey(key))
+        .map(KafkaPartition::keyText)
+        .collect(Collectors.toSet());
+  }
+
+  private void require(Events events) throws IOException, GeneralSecurityException {
+    if (!liveThrough(events)) {
       throw new IllegalStateException("Kafka has refused the history");
     }
-    return partition;
+  }
+
+  private void liveAndCompact(int offsetMapBytes, int passes)
+      throws IOException, GeneralSecurityException {
+    live();
+    KafkaReplica replica = replicas.get(0);
+    replica.configure(config(1 << 30));
+    for (int i = 0; i < passes; i++) {
+      replica.clean(offsetMapBytes, 1 << 14);
+    }
+    pass(DELETE_RETENTION_MS + HOUR_MS);
+    append(null, List.of(new Written(keys, false)));
+    replica.log().roll();
+    replica.clean();
   }
 
   private void live() throws IOException {

@@ -60,9 +60,9 @@ import picocli.CommandLine.TypeConversionException;
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:The pass was simulated, or none is due.",
-      "1:With several brokers: the comparison found an error.",
+      "1:Deleted keys will come back. Or, with several brokers, the comparison found an error.",
       "2:Something that was asked for could not be done, or part of the log was unreadable.",
-      "3:With several brokers: the verdict is undetermined."
+      "3:Deleted keys may come back. Or, with several brokers, the verdict is undetermined."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -284,14 +284,17 @@ public final class CleanCommand extends ConsoleCommand {
                 JsonDocument.write(CleaningJson.of(report, tool()), console.brokerNames(), json),
             text ->
                 new CleaningRenderer(output.paint(console), console.printable(), detail)
-                    .render(report, keyNames(report, keys), text));
+                    .render(report, keyNames(report, detail, keys), text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  /** The key of the explained record, and with --show-keys those of the listed ones, by offset. */
-  private Map<Long, String> keyNames(CleaningReport report, KeyChoice keys) {
+  /** By offset: the explained key, the returning ones, and with --show-keys the listed ones. */
+  private Map<Long, String> keyNames(CleaningReport report, TextLength detail, KeyChoice keys) {
     SortedSet<Long> offsets = new TreeSet<>();
     report.explanation().ifPresent(each -> offsets.add(each.offset()));
+    report.returningKeys().stream()
+        .flatMap(all -> ReturningKeysSection.shown(all, detail).stream())
+        .forEach(each -> offsets.add(each.offset()));
     if (output.showsKeys()) {
       report.listed().forEach(batch -> batch.records().forEach(each -> offsets.add(each.offset())));
     }

@@ -11,6 +11,7 @@ import org.logdiff.analysis.diagnosis.cleaner.ListedBatch;
 import org.logdiff.analysis.diagnosis.cleaner.OffsetPlace;
 import org.logdiff.analysis.diagnosis.cleaner.PassListener.BatchDecision;
 import org.logdiff.analysis.diagnosis.cleaner.PassResult;
+import org.logdiff.analysis.diagnosis.cleaner.ReturningKeys;
 import org.logdiff.analysis.diagnosis.cleaner.SegmentTotals;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.cli.output.json.BrokerName;
@@ -40,7 +41,8 @@ public record CleaningJson(
     List<NotExaminedJson> notExamined,
     List<ObstacleJson> obstacles,
     boolean profileKnown,
-    Long expiredBelowOffset) {
+    Long expiredBelowOffset,
+    ReturningKeysJson returningKeys) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-clean/1";
 
@@ -63,8 +65,23 @@ public record CleaningJson(
             .map(each -> new ObstacleJson(each.id(), each.bytes(), each.why(), each.outlook()))
             .toList(),
         report.isProfileKnown(),
-        report.expiredBelowOffset().isPresent() ? report.expiredBelowOffset().getAsLong() : null);
+        report.expiredBelowOffset().isPresent() ? report.expiredBelowOffset().getAsLong() : null,
+        report.returningKeys().map(ReturningKeysJson::of).orElse(null));
   }
+
+  /** The deleted keys that come back. */
+  record ReturningKeysJson(long count, long skippedBySimulation, List<TombstoneJson> tombstones) {
+    static ReturningKeysJson of(ReturningKeys keys) {
+      return new ReturningKeysJson(
+          keys.count(),
+          keys.skipped(),
+          keys.listed().stream()
+              .map(key -> new TombstoneJson(key.offset(), Names.orNull(key.deleteHorizonMs())))
+              .toList());
+    }
+  }
+
+  record TombstoneJson(long offset, Long deleteHorizonMs) {}
 
   record ObstacleJson(String id, long bytes, String why, String outlook) {}
 

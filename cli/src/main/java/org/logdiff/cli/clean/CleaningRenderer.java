@@ -52,6 +52,9 @@ public final class CleaningRenderer {
       title(report, page);
     }
     if (report.replica().isPresent() && detail != TextLength.QUIET) {
+      if (report.returningKeys().isPresent()) {
+        new ReturningKeysSection(page, detail).render(report, report.returningKeys().get(), keys);
+      }
       for (CleaningReport.Reason obstacle : report.obstacles()) {
         page.paragraph(INDENT, obstacle.why() + " " + obstacle.outlook());
       }
@@ -105,7 +108,10 @@ public final class CleaningRenderer {
             + " on "
             + report.replica().orElseThrow().name()
             + ": "
-            + outcome(report));
+            + report
+                .returningKeys()
+                .map(ReturningKeysSection::inShort)
+                .orElseGet(() -> outcome(report)));
   }
 
   /** There is no pass if the first one broke off, as for want of a place to write to. */
@@ -255,6 +261,14 @@ public final class CleaningRenderer {
               + " of at most "
               + Figures.count(pass.keysPerPass(), "key")
               + (pass.isMapFull() ? ". It is full, so the pass ends early." : "."));
+    }
+    if (pass.isMapFull()
+        && number + 1 == report.passes().size()
+        && pass.groups().stream().anyMatch(group -> group.after().transactionIndexEntries() > 0)) {
+      page.paragraph(
+          INDENT,
+          "After a full map, the next pass can skip transactional tombstones (KAFKA-21410). --passes %d simulates that pass too."
+              .formatted(number + 2));
     }
     if (detail == TextLength.VERBOSE) {
       for (PassResult.Group group : pass.groups()) {

@@ -1,6 +1,7 @@
 package org.logdiff.cli.clean;
 
 import java.io.IOException;
+import java.util.OptionalLong;
 import org.logdiff.analysis.diagnosis.cleaner.BatchCase;
 import org.logdiff.analysis.diagnosis.cleaner.BatchFate;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
@@ -9,6 +10,7 @@ import org.logdiff.analysis.diagnosis.cleaner.KeptFor;
 import org.logdiff.analysis.diagnosis.cleaner.ListedBatch;
 import org.logdiff.analysis.diagnosis.cleaner.PassListener.BatchDecision;
 import org.logdiff.analysis.diagnosis.cleaner.RecordCase;
+import org.logdiff.analysis.diagnosis.cleaner.ReturningKeys;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Page;
@@ -56,6 +58,16 @@ public final class ExplanationSection {
         keptFor(explanation.holder().orElseThrow().decision());
       }
       case RECORD -> record(report, explanation);
+    }
+    OptionalLong tombstone =
+        report
+            .returningKeys()
+            .map(ReturningKeys::tombstoneOfExplained)
+            .orElse(OptionalLong.empty());
+    if (tombstone.isPresent()) {
+      say(
+          "The key was deleted at offset %d, but the broker's cleaner does not put that tombstone into its offset map, so the value outlives it."
+              .formatted(tombstone.getAsLong()));
     }
     if (report.hasExpired(explanation.offset())) {
       say("Its segment has expired, so retention deletes it, whatever compaction decides.");

@@ -9,12 +9,17 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTables;
 import org.logdiff.analysis.diagnosis.cleaner.table.TableRequest;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -28,6 +33,7 @@ import org.logdiff.cli.output.cleaner.CleanerGrid;
 import org.logdiff.cli.output.cleaner.CleanerGridText;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -121,6 +127,15 @@ record SideBySide(
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 
+  private String examples(String partition, Finding finding) {
+    KeyLine line = keys.line(console.printable());
+    LossDetail.Keys all = finding.detail().loss().keys();
+    return (all.count() > all.examples().size() ? "For example: " : "Keys: ")
+        + Words.and(
+            all.examples().stream().map(key -> line.inShort(partition, key, List.of())).toList())
+        + ".";
+  }
+
   private void render(
       CleanerTable table,
       Map<Long, Bytes> keysByOffset,
@@ -135,6 +150,13 @@ record SideBySide(
     }
     new CleanerGridText(page, CleanerGrid.of(table, keys.line(console.printable()), keysByOffset))
         .render();
+    for (Finding finding : report.partitions().get(0).findings()) {
+      if (finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE) {
+        page.paragraph(
+            INDENT,
+            FindingCertainty.summaryOf(finding) + ". " + examples(table.partition(), finding));
+      }
+    }
     if (table.sections().isEmpty()) {
       page.paragraph(
           INDENT,

@@ -68,9 +68,13 @@ public enum ExitStatus {
     return report.isIncomplete() ? NOT_DONE : CLEAN;
   }
 
-  /** The status of a replay, which shows and judges nothing. */
+  /** The status of a replay, which judges only whether deleted keys come back. */
   public static ExitStatus of(CleaningReport report) {
-    return report.isIncomplete() ? NOT_DONE : CLEAN;
+    return report
+        .returningKeys()
+        .map(keys -> keys.mayBeOfTornCopy() ? UNDETERMINED : ERROR_FOUND)
+        .orElse(CLEAN)
+        .and(report.isIncomplete() ? NOT_DONE : CLEAN);
   }
 
   /** The status of a check by itself, before anything was written. */

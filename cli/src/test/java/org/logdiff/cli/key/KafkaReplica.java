@@ -78,11 +78,19 @@ final class KafkaReplica implements AutoCloseable {
     log.updateHighWatermark(log.logEndOffset());
   }
 
-  /** Closes the active segment, and makes a pass if the broker would. */
-  void compact() throws Exception {
+  void roll() throws IOException {
     if (log.activeSegment().size() > 0) {
       log.roll();
     }
+  }
+
+  /** Closes the active segment, and makes a pass if the broker would. */
+  void compact() throws Exception {
+    compact(BUFFER_BYTES);
+  }
+
+  void compact(int offsetMapBytes) throws Exception {
+    roll();
     Optional<LogToClean> due = manager.grabFilthiestCompactedLog(Time.SYSTEM, new PreCleanStats());
     if (due.isPresent()) {
       Throttler none =
@@ -90,7 +98,7 @@ final class KafkaReplica implements AutoCloseable {
       Cleaner cleaner =
           new Cleaner(
               0,
-              new SkimpyOffsetMap(BUFFER_BYTES),
+              new SkimpyOffsetMap(offsetMapBytes),
               BUFFER_BYTES,
               BUFFER_BYTES,
               0.9,

@@ -6,9 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
+import org.logdiff.format.batch.RecordCursor;
 
 /** Passes one after the other, and the decisions of the first. */
 public final class CleaningPasses {
+  /** A range takes 16 bytes. The keys of further tombstones are not counted. */
+  private static final int MOST_SKIPPED_RANGES = 1 << 22;
+
+  private final OffsetRanges skippedTombstones = OffsetRanges.firstOf(MOST_SKIPPED_RANGES);
   private final ListingListener listener;
   private final OptionalLong explained;
   private final List<PassResult> results = new ArrayList<>();
@@ -38,9 +44,17 @@ public final class CleaningPasses {
       LongConsumer bytesRead)
       throws IOException {
     ListingListener decisions = results.isEmpty() ? listener : new ListingListener(0, explained);
-    PassResult result =
-        new CleanerReplay(config, profile, bytesRead).pass(log, nowMs, decisions, output);
+    CleanerReplay replay = new CleanerReplay(config, profile, bytesRead);
+    SkipListener skips =
+        new SkipListener(
+            decisions,
+            replay.range(log, nowMs).firstDirtyOffset(),
+            OffsetRanges.firstOf(MOST_SKIPPED_RANGES));
+    PassResult result = replay.pass(log, nowMs, skips, output);
     results.add(result);
+    if (result.isPass()) {
+      skippedTombstones.addAll(skips.skipped);
+    }
     if (explained.isPresent()) {
       if (result.isPass()) {
         explain(log, result, decisions);
@@ -49,6 +63,25 @@ public final class CleaningPasses {
       }
     }
     return result.isPass();
+  }
+
+  /** Notes the dirty tombstones that a pass goes over although its offset map lacks them. */
+  private record SkipListener(PassListener next, long firstDirtyOffset, OffsetRanges skipped)
+      implements PassListener {
+    @Override
+    public void record(RecordCursor record, RecordCase row, long latestOffset) {
+      if (row.isLatestTombstone()
+          && record.offset() >= firstDirtyOffset
+          && latestOffset < record.offset()) {
+        skipped.add(record.offset(), record.offset());
+      }
+      next.record(record, row, latestOffset);
+    }
+
+    @Override
+    public void batch(BatchDecision decision) {
+      next.batch(decision);
+    }
   }
 
   /** The last pass that comes by the offset has the last word. */
@@ -77,6 +110,11 @@ public final class CleaningPasses {
         new CleanerReplay(config.alwaysDirtyEnough(), profile, bytesRead)
             .pass(log.withoutCheckpoint(), nowMs, full, CleanedOutput.NOWHERE);
     return Explanation.of(explained.getAsLong(), log, result, Explanation.BY_FULL_PASS, full);
+  }
+
+  /** The committed tombstones that the passes have left out of their maps (KAFKA-21410). */
+  OffsetRanges skippedTombstones() {
+    return skippedTombstones;
   }
 
   public PassResult last() {

@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.NotExamined;
  * @param obstacles what keeps the first pass from bytes, or keeps it from being made
  * @param expiredBelowOffset retention deletes the records below it, also those that a pass keeps;
  *     empty if none has expired, or the topic is not compacted
+ * @param returningKeys empty if no deleted key comes back, before or after the passes
  * @param failures what was asked for and could not be done
  */
 public record CleaningReport(
@@ -37,7 +38,8 @@ public record CleaningReport(
     List<String> failures,
     List<NotExamined> notExamined,
     List<Reason> obstacles,
-    OptionalLong expiredBelowOffset) {
+    OptionalLong expiredBelowOffset,
+    Optional<ReturningKeys> returningKeys) {
 
   public CleaningReport {
     obstacles = List.copyOf(obstacles);

@@ -51,6 +51,11 @@ public enum RecordCase {
     return words;
   }
 
+  /** Whether the record is a tombstone in today's format, which nothing in the map supersedes. */
+  boolean isLatestTombstone() {
+    return this == NEW_TOMBSTONE || this == WAITING_TOMBSTONE || this == EXPIRED_TOMBSTONE;
+  }
+
   /**
    * The row of a record of a data batch that is not discarded.
    *

@@ -123,7 +123,7 @@ public final class OutlivingValues {
     SegmentCursor batch = new SegmentCursor();
     for (Segment segment : replica.segments()) {
       header.open(segment.log(), segment.baseOffset());
-      while (segment.baseOffset() < passed.checkpoint()
+      while (segment.baseOffset() < passed.endOffset()
           && !states.isFull()
           && header.next() != null) {
         if (header.kind() == SpanKind.BATCH
@@ -192,7 +192,7 @@ public final class OutlivingValues {
     walk(
         lastTombstone,
         batch -> {
-          if (passed.includes(batch.baseOffset(), batch.hasDeleteHorizon()) && open(batch)) {
+          if (open(batch)) {
             while (nextRecord()) {
               if (!records.hasValue() && states.latest(key()) == records.offset()) {
                 listener.returning(

@@ -11,6 +11,7 @@ import org.logdiff.analysis.evidence.replica.Copying;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.evidence.words.Times;
 
 /**
@@ -31,9 +32,18 @@ public final class PassedTombstones {
   private final long pausedMs;
   private final boolean isCheckpointOfSegments;
   private final long checkpoint;
+  private final OffsetRanges skipped;
 
   public PassedTombstones(Replica replica, TopicConfiguration configuration) {
+    this(replica, configuration, OffsetRanges.firstOf(0));
+  }
+
+  /**
+   * @param skipped the tombstones above the checkpoint that simulated passes have not mapped
+   */
+  public PassedTombstones(Replica replica, TopicConfiguration configuration, OffsetRanges skipped) {
     this.replica = replica;
+    this.skipped = skipped;
     config = configuration.last(replica.nodeId());
     long stored = replica.cleanedTo().orElse(0);
     pausedMs = stored == 0 ? Long.MAX_VALUE : pausedSince(replica, configuration);
@@ -59,7 +69,8 @@ public final class PassedTombstones {
 
   /** Whether a committed tombstone will leave the earlier values of its key in the log. */
   public boolean includes(long offset, boolean hasDeleteHorizon) {
-    return offset < checkpoint && (hasDeleteHorizon || isCheckpointOfSegments);
+    return (offset < checkpoint && (hasDeleteHorizon || isCheckpointOfSegments))
+        || skipped.intersects(offset, offset);
   }
 
   /**
@@ -104,7 +115,14 @@ public final class PassedTombstones {
 
   /** Whether the log can have any such tombstone. */
   boolean mayExist() {
-    return checkpoint > replica.logStartOffset();
+    return endOffset() > replica.logStartOffset();
+  }
+
+  /** All such tombstones are below this offset. */
+  long endOffset() {
+    return skipped.isEmpty()
+        ? checkpoint
+        : Math.max(checkpoint, skipped.last(skipped.count() - 1) + 1);
   }
 
   /**
@@ -114,6 +132,9 @@ public final class PassedTombstones {
    * are found once the next pass has set their delete horizon.
    */
   public boolean mayLackDeleteHorizon() {
+    if (!skipped.isEmpty()) {
+      return true;
+    }
     return isCheckpointOfSegments
         && (pausedMs != Long.MAX_VALUE
             || !replica.isSegmentBase(checkpoint)
