@@ -68,7 +68,7 @@ class KeyCauseLawTest {
       Set<String> missing = new TreeSet<>(List.of(MAY_BE_GONE));
       Stream.of(KeyCause.values()).map(Names::hyphenated).forEach(missing::add);
       missing.removeAll(met.keySet());
-      assertEquals(Set.of("replicas-differ"), missing, met::toString);
+      assertEquals(Set.of("replicas-differ", "value-outlives-tombstone"), missing, met::toString);
     }
   }
 

@@ -32,7 +32,6 @@ import org.logdiff.analysis.diagnosis.compare.evidence.Observations;
 import org.logdiff.analysis.diagnosis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.diagnosis.compare.finding.ElectionFindings;
 import org.logdiff.analysis.diagnosis.compare.finding.LostCommittedEnds;
-import org.logdiff.analysis.diagnosis.compare.finding.OutlivingFindings;
 import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.diagnosis.compare.finding.WrittenKeys;
 import org.logdiff.analysis.diagnosis.compare.impact.ExpiredEntries;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.compare.finding;
+package org.logdiff.analysis.diagnosis.compare.job;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.cleaner.outliving.OutlivingFinding;
 import org.logdiff.analysis.diagnosis.cleaner.outliving.PassedTombstones;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
+import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.evidence.bulk.Scratch;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -17,8 +18,8 @@ import org.logdiff.analysis.report.Finding;
  * Searches compared replicas for values that will outlive their tombstones. Where the replicas have
  * the same records, one search that finds nothing is enough.
  */
-public record OutlivingFindings(ExaminedPartition partition, TopicConfiguration configuration) {
-  public void addTo(PartitionDraft draft, Scratch scratch, PagePool memory) throws IOException {
+record OutlivingFindings(ExaminedPartition partition, TopicConfiguration configuration) {
+  void addTo(PartitionDraft draft, Scratch scratch, PagePool memory) throws IOException {
     List<Replica> replicas = partition.replicas();
     List<Integer> sound = new ArrayList<>();
     List<Finding> findings = new ArrayList<>();

@@ -1,0 +1,52 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No command is green about a value that will outlive its tombstone. */
+class OutlivingValuesCommandsTest {
+  /** Broker 3 has not compacted the value and the tombstone of this key. */
+  private static final Path SAMPLE = Path.of("samples/captured/healthy-after-outage");
+
+  private static final String KEY = "user-17";
+
+  @TempDir Path cluster;
+
+  @BeforeEach
+  void giveBroker3TheCheckpointOfACompactedLog() throws IOException {
+    try (Stream<Path> files = Files.walk(SAMPLE)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, cluster.resolve(SAMPLE.relativize(file)));
+      }
+    }
+    Files.writeString(cluster.resolve("kafka3/cleaner-offset-checkpoint"), "0\n1\nfoo 0 28\n");
+  }
+
+  @Test
+  void eachCommandReportsTheKeyAndKeepsItPrivate() {
+    for (String command : List.of("compare", "check", "risk")) {
+      String answer = run(command, cluster.toString(), "-p", "foo-0", "--verbose", "--plan");
+      assertTrue(answer.contains("1 deleted key will come back on broker 3"), answer);
+      assertTrue(answer.contains("Reset the cleaner checkpoint of foo-0 on broker 3"), answer);
+      assertFalse(answer.contains(KEY), answer);
+    }
+    assertTrue(run(cluster.toString(), "--keys", "-").contains(KEY));
+    assertTrue(run("key", KEY, cluster.toString()).contains("The key will come back on broker 3"));
+  }
+
+  private static String run(String... arguments) {
+    TestConsole test = new TestConsole();
+    assertEquals(1, Program.run(test.console, arguments), test.out() + test.err());
+    return test.out().replaceAll("\\s+", " ");
+  }
+}
