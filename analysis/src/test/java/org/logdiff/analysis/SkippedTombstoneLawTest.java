@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
@@ -69,6 +70,22 @@ class SkippedTombstoneLawTest {
         assertEquals(states(large), states(small), "seed " + seed);
       }
     }
+  }
+
+  /** Broker 2 loses a segment, above which only one offset is empty on all replicas. */
+  @ParameterizedTest
+  @CsvSource({"a=1, true", "a=1 b=1 c=1, false"})
+  void eachSkippedTombstoneNeedsAnOffset(String lostValues, boolean fits) {
+    WrittenCase written =
+        new WrittenCase(
+            """
+            history: p1: begin x=1 abort begin y=1 commit | roll | %s | roll
+            history: z=1 | z=2 | loses 2 1 | clean
+            given: metadata log, small offset map
+            """
+                .formatted(lostValues));
+
+    assertEquals(fits, namesTheBug(written.compare().partitions().get(0)));
   }
 
   private static void judge(

@@ -50,7 +50,11 @@ public final class ReturningKeySearch {
                 .flatMap(record -> record.key);
   }
 
-  /** Empty if no key comes back. Call this once. */
+  /**
+   * Empty if no key comes back. Call this once.
+   *
+   * @hidden takes a type that is not exported
+   */
   public Optional<ReturningKeys> in(
       String partition, Replica replica, TopicConfiguration configuration) throws IOException {
     PagePool memory = new PagePool(MEMORY_BYTES);
