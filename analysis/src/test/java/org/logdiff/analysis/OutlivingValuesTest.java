@@ -69,7 +69,7 @@ class OutlivingValuesTest {
                         .collect(Collectors.joining(" ", "[", "]")))
             .collect(Collectors.joining(" ", "", " | roll | z"));
 
-    List<Bytes> listed = KeyLists.affected(underCheckpoint(history, 2 * count));
+    List<Bytes> listed = KeyLists.affected(underCheckpoint(history, 2L * count));
 
     assertEquals(List.of(count, count), List.of(listed.size(), new HashSet<>(listed).size()));
   }

@@ -142,7 +142,7 @@ class OutlivingValuesOracleTest {
                 .get(0));
         log.roll();
         cleanAll(log);
-        log.setTime(laterMs + round * 2 * CONFIG.deleteRetentionMs());
+        log.setTime(laterMs + 2L * round * CONFIG.deleteRetentionMs());
       }
       for (long offset = 0; offset < log.logEndOffset(); ) {
         for (RecordBatch batch : log.fetch(offset, Integer.MAX_VALUE)) {
