@@ -63,7 +63,8 @@ class RetiredTermsTest {
   @Test
   void noStepHasTheReaderEditItsCommands() throws IOException {
     List<String> found = new ArrayList<>();
-    for (Path file : files(Path.of("analysis/src/main/java/org/logdiff/analysis/advice/plan/words"))) {
+    for (Path file :
+        files(Path.of("analysis/src/main/java/org/logdiff/analysis/advice/plan/words"))) {
       TOKEN
           .matcher(Files.readString(file).replaceAll("\"\\s+\\+ \"", ""))
           .results()

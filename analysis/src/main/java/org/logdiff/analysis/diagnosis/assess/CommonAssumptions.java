@@ -14,14 +14,19 @@ public final class CommonAssumptions {
       "the replicas' .txnindex files were intact at every pass of their cleaners";
 
   public static final String DISKS_KEEP_SEGMENTS =
-      "no replica's first segment was emptied, and no more than one segment was lost on these disks";
+      "no replica has lost segments that each had only one or two live keys";
 
-  /** An assumption with other words is merely shown although it need not be. */
+  /**
+   * Each assumption that only suggests the missing record's offset is written with one of these.
+   */
+  public static final String WENT_OFFLINE_AT = " went offline with log end offset ";
+
+  public static final String MARKER_WAS_THE_ONE = "the marker was the one ";
+  public static final String MISSED_IN_LOGGED_OUTAGE =
+      " missed the tombstone in an outage that the brokers' logs show";
+
   private static final List<String> WORDS_ABOUT_OFFSET =
-      List.of(
-          " went offline with log end offset ",
-          "the marker was the one ",
-          " missed the tombstone in an outage ");
+      List.of(WENT_OFFLINE_AT, MARKER_WAS_THE_ONE, MISSED_IN_LOGGED_OUTAGE);
 
   private CommonAssumptions() {}
 

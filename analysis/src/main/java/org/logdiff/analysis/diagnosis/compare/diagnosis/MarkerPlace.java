@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.transaction.CoordinatorWord;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
@@ -103,7 +104,7 @@ public record MarkerPlace(
                 "section 6"));
         assumptions.add(
             replica.name()
-                + " went offline with log end offset "
+                + CommonAssumptions.WENT_OFFLINE_AT
                 + open.offset()
                 + " ("
                 + Shown.fileName(open.file())
@@ -122,7 +123,7 @@ public record MarkerPlace(
         String where = "at the log end offset that the replica had when it went offline";
         steps.add(
             new Step(Confidence.INFERRED, "exactly one offset is missing " + where, "section 6"));
-        assumptions.add("the marker was the one offset that is missing " + where);
+        assumptions.add(CommonAssumptions.MARKER_WAS_THE_ONE + "offset that is missing " + where);
       }
     }
     return new MarkerPlace(candidates, remaining, offset, assumptions, steps, open);

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
@@ -123,7 +124,7 @@ public record TombstonePlace(
                 "section 6"));
         assumptions.add(
             replica.name()
-                + " went offline with log end offset "
+                + CommonAssumptions.WENT_OFFLINE_AT
                 + cutOff.offset()
                 + " ("
                 + Shown.fileName(cutOff.file())
@@ -153,8 +154,7 @@ public record TombstonePlace(
                     + Offsets.text(all)
                     + " of these while it was out of the ISR",
                 "5.8"));
-        assumptions.add(
-            replica.name() + " missed the tombstone in an outage that the brokers' logs show");
+        assumptions.add(replica.name() + CommonAssumptions.MISSED_IN_LOGGED_OUTAGE);
       }
     }
     CandidateOffsets within = gaps.within(from, below - 1);

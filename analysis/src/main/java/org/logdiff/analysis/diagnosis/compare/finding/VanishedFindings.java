@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.diagnosis.assess.CommonAssumptions;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
@@ -313,7 +314,8 @@ public final class VanishedFindings {
     }
     if (isFirstGapSingle) {
       assumptions.add(
-          "the marker was the one missing offset at the replica's log end when it went offline");
+          CommonAssumptions.MARKER_WAS_THE_ONE
+              + "missing offset at the replica's log end when it went offline");
     }
     Exhibits exhibits = new Exhibits();
     exhibits.snapshot(replica, transaction.snapshot(), "shows the transaction open");
