@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.InvalidConfigException;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
@@ -67,7 +67,10 @@ final class RunningCopyCampaign {
     System.exit(campaign.violations.isEmpty() ? 0 : 1);
   }
 
-  /** No replica is blamed, there is no error, and each doubt names the copy. */
+  /**
+   * No replica is called wrong, and each doubt names the copy. A torn copy without a sign of that
+   * can get a probable error.
+   */
   void judgeHealthy(long seed) {
     try (RamDirectory directory = new RamDirectory()) {
       RunningCopy.Copies copies = RunningCopy.ofHealthy(seed, directory.path());
@@ -79,7 +82,7 @@ final class RunningCopyCampaign {
         String name = "seed " + seed + (hasMetadata ? " with" : " without") + " the metadata log: ";
         count("healthy: " + report.verdict());
         result.partition("foo-0").assessment().replicas().stream()
-            .filter(AssessedReplica::lacksSomething)
+            .filter(each -> each.is(ReplicaState.WRONG))
             .forEach(each -> violations.add(name + each.name() + " is " + each.state()));
         result.plan().actions().stream()
             .map(each -> each.type().id())
@@ -90,7 +93,8 @@ final class RunningCopyCampaign {
             .filter(each -> each.kind() != FindingKind.STALLED_CLEANER)
             .filter(
                 each ->
-                    each.severity() == Severity.ERROR
+                    (each.severity() == Severity.ERROR
+                            && !each.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN))
                         || (each.severity() == Severity.WARNING && !namesCopy(each)))
             .map(Finding::summary)
             .limit(1)
@@ -168,6 +172,7 @@ final class RunningCopyCampaign {
 
   private static boolean namesCopy(Finding finding) {
     return finding.mayBeOfIncompleteCopy()
+        || finding.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN)
         || finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN);
   }
 

@@ -14,7 +14,7 @@ class RunningCopyLawTest {
   private final RunningCopyCampaign campaign = new RunningCopyCampaign();
 
   @Test
-  void noHealthyReplicaIsBlamedAndEachDoubtNamesTheCopy() {
+  void noHealthyReplicaIsCalledWrongAndEachDoubtNamesTheCopy() {
     // In these seeds, a segment is cleaned after the directory was listed, and no checkpoint shows
     // it.
     LongStream.of(112, 135, 180, 365, 381, 385, 219_093, 219_142, 219_258, 220_150, 220_262)
@@ -25,6 +25,10 @@ class RunningCopyLawTest {
 
     assertEquals(List.of(), campaign.violations);
     assertTrue(campaign.counts.containsKey("healthy: UNDETERMINED"), "no copy was torn");
+    int answers = campaign.counts.values().stream().mapToInt(Integer::intValue).sum();
+    assertTrue(
+        10 * campaign.counts.getOrDefault("healthy: INCONSISTENT", 0) < answers,
+        campaign.counts::toString);
   }
 
   @Test

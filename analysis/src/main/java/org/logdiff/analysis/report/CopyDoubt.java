@@ -15,6 +15,8 @@ public record CopyDoubt(Reason reason, String replica, CopyDoubt earlier) {
     /** The log cleaner may have replaced or merged segments while the files were copied. */
     CHANGED_DURING_COPY(
         "the log changed while its files were copied, and the broker's replica is intact"),
+    /** The same would explain the finding, but the copy shows no sign of it. */
+    CHANGED_WITHOUT_SIGN(null),
     /** The records that a replica lacks end where one of its segments begins. */
     SEGMENT_LEFT_OUT("a segment was left out of the copy"),
     /** The offsets that a replica lacks are exactly one segment. */

@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.evidence.replica.LogEnd;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.evidence.replica.walk.Batches;
 import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
 import org.logdiff.analysis.evidence.witness.copy.CopyLimits.LaterPass;
 import org.logdiff.analysis.evidence.witness.copy.StuckBySnapshots;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -20,6 +23,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -104,7 +108,8 @@ public final class CopyDoubts {
 
   private Optional<Finding> withDoubt(Finding finding) throws IOException {
     int own = numberOf(finding.replica());
-    if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)) {
+    if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)
+        || finding.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN)) {
       return Optional.of(finding);
     }
     if (KindTable.comparesIndexWithLog(finding) && own >= 0) {
@@ -117,12 +122,28 @@ public final class CopyDoubts {
                   ? doubted(finding, own)
                   : finding);
     }
-    int torn = tornReplica(finding, own);
-    return Optional.of(torn < 0 ? finding : doubted(finding, torn));
+    int torn = tornReplica(finding, own, Tear.SHOWN);
+    if (torn >= 0) {
+      return Optional.of(doubted(finding, torn));
+    }
+    torn = tornReplica(finding, own, Tear.CONCEIVABLE);
+    boolean isDifference =
+        KindMeaning.asksWhoIsCorrect(finding)
+            && KindTable.of(finding).verdict() == Verdict.INCONSISTENT;
+    return Optional.of(
+        torn < 0 ? finding : isDifference ? onlyProbable(finding, torn) : doubted(finding, torn));
+  }
+
+  /** How much it takes to suppose that a copy is torn. */
+  private enum Tear {
+    /** The files show that the cleaner has worked during the copy. */
+    SHOWN,
+    /** The log was being written, or has a gap between segments, as healthy logs have every day. */
+    CONCEIVABLE
   }
 
   /** The replica whose copy would explain the finding; -1 for none. */
-  private int tornReplica(Finding finding, int own) throws IOException {
+  private int tornReplica(Finding finding, int own, Tear tear) throws IOException {
     KindMeaning meaning = KindMeaning.of(finding);
     if (finding.severity() == Severity.INFO
         || finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)) {
@@ -142,18 +163,18 @@ public final class CopyDoubts {
                 && isMissed
                 && cluster.hadOutageAbove(own, offset)
                 && (isOnReplica || hadOutageWhereverKept(offset)));
-    if (own >= 0 && isTorn(finding, own, hadOutage, isOnReplica)) {
+    if (own >= 0 && isTorn(finding, own, hadOutage, isOnReplica, tear)) {
       return own;
     }
     if (meaning == KindMeaning.AT_RISK && isOnReplica && !hadOutage) {
-      return tornWitness(finding.offset(), false);
+      return tornWitness(finding.offset(), false, tear);
     }
     // If no replica has the missing record, the finding rests on an earlier one that others lack.
     if ((isMissed && !isOnReplica) || finding.kind() == FindingKind.DISPUTED_VALUE) {
       if (offset < 0 || numberOf(record.orElseThrow().replica()) < 0) {
         return -1;
       }
-      int torn = tornWitness(offset, hadOutage);
+      int torn = tornWitness(offset, hadOutage, tear);
       // A replica that ends before the missing marker has only the other copies for evidence.
       return torn < 0 && own >= 0 && !hadOutage && liesBeyondEnd(finding, own)
           ? tornExhibit(finding)
@@ -223,7 +244,8 @@ public final class CopyDoubts {
    *
    * @param isOnReplica whether another replica has the tombstone or marker that this one lacks
    */
-  private boolean isTorn(Finding finding, int own, boolean hadOutage, boolean isOnReplica)
+  private boolean isTorn(
+      Finding finding, int own, boolean hadOutage, boolean isOnReplica, Tear tear)
       throws IOException {
     CopyLimits copy = limitsOf(own);
 
@@ -234,8 +256,8 @@ public final class CopyDoubts {
     boolean isLack =
         (KindTable.of(finding).lack() != Lack.NONE && KindMeaning.asksWhoIsCorrect(finding))
             || finding.kind() == FindingKind.MISSING_SEGMENT;
-    if (showsPass(own)) {
-      return isOnReplica || !hadOutage;
+    if (isInOneSegment(finding, own, missing)) {
+      return false;
     }
     // One pass cannot remove a tombstone or a marker together with the records that it ends.
     // But the marker of a transaction that is open in the copy can be beyond the copy's end.
@@ -244,13 +266,40 @@ public final class CopyDoubts {
             && !isOfOpenTransaction(finding, own)
             && KindMeaning.of(finding).isWorsenedByCompaction()
             && missing.stream().allMatch(each -> each.last() < copy.replacedBelow());
+    if (showsPass(own)) {
+      boolean isConfirmedTwice = needsTwoPasses && witnessesOf(finding).size() > 1;
+      return isOnReplica || (!hadOutage && (tear == Tear.CONCEIVABLE || !isConfirmedTwice));
+    }
+    boolean isConceivable =
+        (copy.laterPass() == LaterPass.POSSIBLE && !hadOutage && !needsTwoPasses)
+            || ((isOnReplica || !hadOutage) && missing.stream().anyMatch(copy::maySkip));
     return isLack
         && !KindTable.lacksBeginning(finding)
-        && ((copy.laterPass() == LaterPass.POSSIBLE && !hadOutage && !needsTwoPasses)
-            || ((isOnReplica || !hadOutage) && missing.stream().anyMatch(copy::maySkip))
+        && ((tear == Tear.CONCEIVABLE && isConceivable)
             || (cluster.mayBeCopiedFirst(own)
                 && missing.stream()
                     .anyMatch(each -> each.last() >= replicas.get(own).logEndOffset())));
+  }
+
+  /**
+   * Whether one file has the record that the finding cites, and goes on beyond the tombstone or
+   * marker that should have ended that record. A file is of one pass, however it was copied.
+   */
+  private boolean isInOneSegment(Finding finding, int own, List<OffsetRange> missing)
+      throws IOException {
+    Replica replica = replicas.get(own);
+    Exhibit record = finding.exhibits().stream().findFirst().orElse(null);
+    if (!KindMeaning.of(finding).isWorsenedByCompaction()
+        || isOfOpenTransaction(finding, own)
+        || missing.isEmpty()
+        || record == null
+        || record.offset() == null
+        || !replica.name().equals(record.replica())) {
+      return false;
+    }
+    Segment segment = replica.segments().get(replica.segmentOf(record.offset()));
+    return record.offset() < missing.get(0).first()
+        && missing.get(missing.size() - 1).last() < LogEnd.of(segment);
   }
 
   private boolean isOfOpenTransaction(Finding finding, int own) {
@@ -261,15 +310,33 @@ public final class CopyDoubts {
                 .anyMatch(each -> each.offset() != null && cluster.isOpenAt(own, each.offset())));
   }
 
-  /** One of the replicas without the record at an offset, unless any of them vouches for that. */
-  private int tornWitness(long offset, boolean hadOutage) throws IOException {
-    int torn = -1;
-    for (int r = replicas.size() - 1; r >= 0; r--) {
+  /** The replicas without the record that a finding cites first. */
+  private List<Integer> witnessesOf(Finding finding) throws IOException {
+    return witnessesOf(finding.exhibits().stream().findFirst().map(Exhibit::offset).orElse(-1L));
+  }
+
+  private List<Integer> witnessesOf(long offset) throws IOException {
+    List<Integer> witnesses = new ArrayList<>();
+    for (int r = 0; offset >= 0 && r < replicas.size(); r++) {
       if (replicas.get(r).covers(offset) && !hasRecord(replicas.get(r), offset)) {
-        if (!mayLack(r, new OffsetRange(offset, offset), hadOutage)) {
-          return -1;
-        }
-        torn = r;
+        witnesses.add(r);
+      }
+    }
+    return witnesses;
+  }
+
+  /**
+   * One of the replicas without the record at an offset, unless any of them vouches for that. Two
+   * copies without a sign of a pass confirm each other.
+   */
+  private int tornWitness(long offset, boolean hadOutage, Tear tear) throws IOException {
+    List<Integer> witnesses = witnessesOf(offset);
+    int torn = witnesses.size() == 1 ? witnesses.get(0) : -1;
+    for (int r : witnesses) {
+      if (showsPass(r)) {
+        torn = torn < 0 ? r : torn;
+      } else if (tear == Tear.SHOWN || !mayLack(r, offset, hadOutage)) {
+        return -1;
       }
     }
     return torn;
@@ -285,10 +352,9 @@ public final class CopyDoubts {
   }
 
   /** An outage outweighs a pass of the cleaner that no file shows. */
-  private boolean mayLack(int replica, OffsetRange offsets, boolean hadOutage) throws IOException {
+  private boolean mayLack(int replica, long offset, boolean hadOutage) throws IOException {
     CopyLimits own = limitsOf(replica);
-    return own.maySkip(offsets)
-        || showsPass(replica)
+    return own.maySkip(new OffsetRange(offset, offset))
         || (own.laterPass() == LaterPass.POSSIBLE && !hadOutage);
   }
 
@@ -333,6 +399,18 @@ public final class CopyDoubts {
         .doubted(CopyDoubt.Reason.CHANGED_DURING_COPY, name.equals(finding.replica()) ? null : name)
         .build()
         .withCauses(finding.causes());
+  }
+
+  /** The verdict says what the files hold, and only the blame allows for a torn copy. */
+  private Finding onlyProbable(Finding finding, int torn) {
+    String name = replicas.get(torn).name();
+    return finding.toBuilder()
+        .doubted(
+            CopyDoubt.Reason.CHANGED_WITHOUT_SIGN, name.equals(finding.replica()) ? null : name)
+        .confidence(Confidence.INFERRED)
+        .build()
+        .withAssumption(
+            "the log cleaner did not change the log of " + name + " while it was copied");
   }
 
   /**

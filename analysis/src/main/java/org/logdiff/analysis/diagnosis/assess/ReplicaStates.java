@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -75,12 +77,24 @@ public final class ReplicaStates {
   /** Whether the finding's own replica lacks nothing under one of the possible causes. */
   public static boolean isOnlyProbable(Finding finding) {
     return finding.detail().blame() == Blame.NO_CAUSE_FITS
+        || finding.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN)
         || (hasAlternative(finding) && finding.detail().blame() != Blame.EVERY_CAUSE);
   }
 
+  /** Whether nothing but a copy that may be torn keeps the finding from being proven. */
+  public static boolean isProbableOnlyByCopy(Finding finding) {
+    return finding.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN)
+        && FindingCertainty.of(finding.toBuilder().doubt(finding.doubt().earlier()).build())
+            == FindingCertainty.PROVEN;
+  }
+
   private static List<String> othersBlamedBy(Finding finding) {
-    return finding.readings().stream()
-        .map(Reading::replica)
+    // A witness whose copy may be torn is no source either, so no key changes on its word alone.
+    Stream<String> witness =
+        finding.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN)
+            ? Stream.of(finding.doubt().replica())
+            : Stream.empty();
+    return Stream.concat(finding.readings().stream().map(Reading::replica), witness)
         .filter(other -> other != null && !other.equals(finding.replica()))
         .toList();
   }
@@ -175,8 +189,7 @@ public final class ReplicaStates {
     ReplicaState state =
         switch (meaning) {
           case MISSED, GONE_BEFORE_CATCH_UP, LOST_RECORDS, BROKEN_FILES ->
-              (isInDoubt && isOnlyProbable(finding))
-                      || finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+              isOnlyProbable(finding) || finding.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
                   ? ReplicaState.PROBABLY_WRONG
                   : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;

@@ -12,6 +12,7 @@ import org.logdiff.analysis.diagnosis.assess.DifferingValues;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
+import org.logdiff.analysis.diagnosis.assess.ReplicaStates;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Times;
@@ -159,6 +160,9 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
             .toList();
     if (!tooMany.isEmpty()) {
       return notAllDeleted(tooMany);
+    }
+    if (open.stream().map(PlacedFinding::finding).allMatch(ReplicaStates::isProbableOnlyByCopy)) {
+      return "A copy that was made while the log cleaner worked can look the same, so a new copy would settle it.";
     }
     List<PlacedFinding> probable = open.stream().filter(PlacedFinding::isLoss).toList();
     String how =
