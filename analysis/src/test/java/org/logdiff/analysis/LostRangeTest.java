@@ -15,6 +15,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.disk.EvidenceView;
 
 /** A replica lacks the values of three consecutive keys. Each test has one row of the rule. */
@@ -104,6 +105,40 @@ class LostRangeTest {
             "kill 1 | f=7 f=8 | wait 5000 | back 1",
             loses(2),
             MERGE));
+  }
+
+  @Test
+  void aRunAtTheLogStartCanBeLostToo() {
+    assertEquals(
+        "kafka1 probably-wrong, kafka2 not-ruled-out",
+        verdict(
+            "replicas 2 | brokers 3",
+            VALUES.replace("a=1 | roll", "a=1 | roll | a=2 | roll").replace("f=1", "a=3 f=1"),
+            "kill 1 | f=7 f=8 f=9 | wait 5000 | back 1",
+            "kill 2 | loses 2 2 | back 2",
+            MERGE));
+  }
+
+  @Test
+  void aRunCanBeLostBesideMissedTombstones() {
+    assertEquals(
+        "kafka1 wrong, kafka2 not-ruled-out",
+        verdict(
+            "replicas 2 | brokers 3",
+            VALUES,
+            loses(2),
+            "x=1 b=1 y=1 c=1 | kill 1 | x=- y=- f=7 f=8 f=9 | g=1 | clean | back 1",
+            MERGE));
+  }
+
+  @Test
+  void replicasThatDifferAreInconsistentIfNeitherIsKnownToBeRight() {
+    ComparisonReport report =
+        new WrittenCase("history: replicas 2 | " + String.join(" | ", VALUES, loses(2), MERGE))
+            .compare();
+
+    assertEquals("kafka1 not-ruled-out, kafka2 not-ruled-out", WrittenCase.verdict(report));
+    assertEquals(Verdict.INCONSISTENT, report.verdict());
   }
 
   @Test

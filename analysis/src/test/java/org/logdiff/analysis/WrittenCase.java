@@ -25,12 +25,18 @@ import org.logdiff.analysis.report.ComparisonReport;
  * <ul>
  *   <li>{@code history} has the steps of a {@link History}.
  *   <li>{@code given} may name the {@code metadata log}, {@code ZooKeeper}, {@code small segments},
- *       {@code --no-unclean-election}, a {@code small offset map} in the brokers' settings, and an
- *       {@link OldCleanerBug}.
+ *       {@code --no-unclean-election}, a {@code small offset map} or the {@code default offset map}
+ *       in the brokers' settings, and an {@link OldCleanerBug}.
  *   <li>{@code recorded} has another history for the metadata log.
  * </ul>
  */
 final class WrittenCase {
+  private static final List<String> DEFAULT_MAP =
+      List.of(
+          "log.cleaner.dedupe.buffer.size=134217728",
+          "log.cleaner.threads=1",
+          "log.cleaner.io.buffer.load.factor=0.9");
+
   private final List<String> lines;
   private final String given;
   private final RealLife life;
@@ -101,7 +107,7 @@ final class WrittenCase {
                       GivenConfig.of(
                           given.contains("small offset map")
                               ? List.of("log.cleaner.dedupe.buffer.size=72")
-                              : List.of())));
+                              : given.contains("default offset map") ? DEFAULT_MAP : List.of())));
       assertEquals(List.of(), report.failures());
       return report;
     }

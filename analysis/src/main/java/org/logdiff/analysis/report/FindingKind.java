@@ -59,7 +59,7 @@ public enum FindingKind {
   LEFTOVER_FILES("leftover-files", Severity.INFO),
   STALLED_CLEANER("stalled-cleaner", Severity.WARNING),
   LINGERING_TOMBSTONES("lingering-tombstones", Severity.INFO),
-  DISPUTED_VALUE("disputed-value", Severity.WARNING),
+  DISPUTED_VALUE("disputed-value", Severity.ERROR),
   MISSING_SEGMENT("missing-segment", Severity.WARNING),
   ONLY_COPY("only-copy", Severity.ERROR),
   UNCLEAN_ELECTION("unclean-election", Severity.WARNING),

@@ -9,7 +9,7 @@ public final class VerdictRule {
 
   /**
    * Damage by itself says nothing of the replicas' agreement: it leaves the verdict open, though it
-   * is an error. So does a value of which nobody can tell who is right, though it is a warning.
+   * is an error. Replicas that serve different data are inconsistent, whichever of them is right.
    */
   public static Verdict of(List<Finding> findings, List<NotExamined> notes) {
     boolean isInconsistent =

@@ -360,7 +360,7 @@ public record KindTable(
               FollowUp.NONE);
       case DISPUTED_VALUE ->
           new KindTable(
-              Verdict.UNDETERMINED,
+              Verdict.INCONSISTENT,
               KindMeaning.CONTRADICTION,
               Lack.NONE,
               Divergence.NONE,

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -64,6 +65,7 @@ public final class EmptyRanges {
   }
 
   private final Replica replica;
+  private final LongPredicate isInRun;
   private final BatchLocator locator = new BatchLocator();
   private final NavigableMap<Long, Range> byEnd = new TreeMap<>();
 
@@ -74,14 +76,20 @@ public final class EmptyRanges {
   private boolean lacksPlainValueInBatch;
 
   private boolean hasProvenLoss;
+  private long allKeys;
 
-  EmptyRanges(Replica replica) {
+  /**
+   * @param isInRun whether an offset is in one of the replica's {@code LackedRuns}
+   */
+  EmptyRanges(Replica replica, LongPredicate isInRun) {
     this.replica = replica;
+    this.isInRun = isInRun;
   }
 
   /** Notes that the replica lacks a value, which stands for so many keys. */
   void add(KeyRecord value, long keys, boolean isProvenLoss) throws IOException {
-    if (isScattered() && !isProvenLoss) {
+    allKeys += keys;
+    if (isScattered() && !isProvenLoss && !isInRun.test(value.offset())) {
       return;
     }
     hasProvenLoss |= isProvenLoss;
@@ -100,10 +108,14 @@ public final class EmptyRanges {
   }
 
   /**
-   * The range whose loss would explain a missing value. One lost file must explain all values that
-   * the replica lacks, unless each range still ends with a segment, or the loss is proven.
+   * The range whose loss would explain a missing value. Outside a run of values, one lost file must
+   * explain all that the replica lacks, unless each range still ends with a segment, or the loss is
+   * proven.
    */
   Optional<Range> explaining(KeyRecord value) throws IOException {
+    if (isInRun.test(value.offset())) {
+      return around(value.offset()).filter(range -> range.last != null);
+    }
     if (isScattered() && !hasProvenLoss) {
       return Optional.empty();
     }
@@ -125,6 +137,14 @@ public final class EmptyRanges {
             any ->
                 own.equals(Optional.of(only))
                     || (value.isTransactional() && value.offset() > only.firstOffset));
+  }
+
+  /**
+   * Whether deletions would rarely leave such a range. Applications often delete their oldest keys
+   * first, and a short run among many scattered values is a coincidence.
+   */
+  boolean standsOut(Range range) throws IOException {
+    return !isAtLogStart(range) && (!isScattered() || 2 * range.keys > allKeys);
   }
 
   /** Whether no loss of a few files explains the missing values. The log is then not read again. */

@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.EmptyRanges.Range;
+import org.logdiff.analysis.diagnosis.compare.evidence.LackedRuns;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.ValueHistory;
 import org.logdiff.analysis.diagnosis.compare.scan.KeyRecord;
+import org.logdiff.analysis.evidence.replica.Replica;
 
 /**
  * Decides whether the losers of a difference can have lost a range of their logs, in view of all
@@ -40,7 +43,12 @@ public final class RangeLosses {
 
   public RangeLosses(PartitionEvidence evidence) {
     history = new ValueHistory(evidence.context(), evidence.outages());
-    ranges = evidence.context().replicas().stream().map(EmptyRanges::new).toList();
+    List<Replica> replicas = evidence.context().replicas();
+    LackedRuns runs = evidence.details().orElseThrow().runs();
+    ranges =
+        IntStream.range(0, replicas.size())
+            .mapToObj(r -> new EmptyRanges(replicas.get(r), offset -> runs.includes(r, offset)))
+            .toList();
     lastExtraValues = ranges.stream().mapToLong(any -> -1).toArray();
     countedKeys = ranges.stream().mapToInt(any -> -1).toArray();
   }
@@ -90,29 +98,30 @@ public final class RangeLosses {
     if (lost.values().stream().allMatch(range -> range.hasProvenLoss)) {
       return Optional.of(TRACED);
     }
-    boolean isAtLogStart = false;
-    boolean explainsExtraValues = false;
-    for (Map.Entry<Integer, Range> each : lost.entrySet()) {
-      int loser = each.getKey();
-      Range range = each.getValue();
-      if (!range.endsWithSegment()
-          && history.hasRunSince(loser, range.last())
-          && (lost.size() == 1 || history.witnesses(List.of(loser), range.last()) == 1)) {
-        return Optional.empty();
-      }
-      isAtLogStart |= ranges.get(loser).isAtLogStart(range);
-      explainsExtraValues |=
-          lastExtraValues[loser] >= 0 && lastExtraValues[loser] < range.goesOnAt();
-    }
-    KeyRecord last = lost.values().iterator().next().last();
-    if (history.witnesses(difference.losers(), last) > 1) {
+    int loser = lost.keySet().iterator().next();
+    Range range = lost.get(loser);
+    boolean hadOutages = history.hadOutagesAfter(range.last());
+    if (history.witnesses(difference.losers(), range.last()) > 1
+        || lost.keySet().stream().anyMatch(r -> lacksRestart(r, lost))) {
       return Optional.empty();
     }
-    if (!history.hadOutagesAfter(last)) {
-      return Optional.of(isAtLogStart ? POSSIBLE : ORDINARY);
-    }
     // One lost file can be the only fault, while missed tombstones need an outage on each side.
-    return isAtLogStart ? Optional.empty() : Optional.of(explainsExtraValues ? ORDINARY : POSSIBLE);
+    boolean explainsExtraValues =
+        lastExtraValues[loser] >= 0 && lastExtraValues[loser] < range.goesOnAt();
+    boolean isLikely = (!hadOutages || explainsExtraValues) && ranges.get(loser).standsOut(range);
+    boolean isPossible =
+        !hadOutages
+            || range.keys() > 1
+            || (lost.size() == 1 && !ranges.get(loser).isAtLogStart(range));
+    return Optional.of(isLikely ? ORDINARY : POSSIBLE).filter(any -> isLikely || isPossible);
+  }
+
+  /** A cleaner cannot merge a file that was cut under the running broker. */
+  private boolean lacksRestart(int loser, Map<Integer, Range> lost) {
+    Range range = lost.get(loser);
+    return !range.endsWithSegment()
+        && history.hasRunSince(loser, range.last())
+        && (lost.size() == 1 || history.witnesses(List.of(loser), range.last()) == 1);
   }
 
   /**

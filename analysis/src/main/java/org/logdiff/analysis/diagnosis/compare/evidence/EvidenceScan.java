@@ -85,6 +85,7 @@ public final class EvidenceScan implements AutoCloseable {
   private Set<TransactionPart> abortsInOutages;
   private LeaderlessTimes leaderless;
   private KeyGroups groups;
+  private LackedRuns runs;
   private LongTable samplesOfParts;
   private TakenForCommitted taken;
 
@@ -489,10 +490,12 @@ public final class EvidenceScan implements AutoCloseable {
           request.listing().options().fewTransactions(),
           new KeyProgress(request, "sorting the transactions", suspects.size()));
     }
+    runs = new LackedRuns(context, histories);
     groups =
         new KeyGroups(
             histories,
-            new RecordTraits(context, transactions, uncontested, gaps, outages, suspects.size()),
+            new RecordTraits(
+                context, transactions, uncontested, gaps, outages, runs, suspects.size()),
             deletedSegments,
             request);
     groups.form(
@@ -522,6 +525,7 @@ public final class EvidenceScan implements AutoCloseable {
     return new PartitionEvidence.Details(
         keys,
         groups,
+        runs,
         key -> new KeyEvaluation(histories.of(key), 1, ranges, ledger, unseen, outages, taken),
         new KeysOfParts(keys, samplesOfParts, taken),
         uncontested,

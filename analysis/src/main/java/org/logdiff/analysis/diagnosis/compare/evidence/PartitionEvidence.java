@@ -41,6 +41,7 @@ public record PartitionEvidence(
   public record Details(
       List<KeyEvaluation> keys,
       KeyGroups groups,
+      LackedRuns runs,
       IntFunction<KeyEvaluation> evaluation,
       KeysOfParts keysOfParts,
       UncontestedCommits uncontested,

@@ -44,8 +44,8 @@ final class RecordTraits {
   private final long[] rangeBounds;
 
   /**
-   * Those, and the offsets of elections, restarts and {@link CleanableSince}, with the last gaps
-   * below each.
+   * Those, and the offsets of elections, restarts, {@link LackedRuns} and {@link CleanableSince},
+   * with the last gaps below each.
    */
   private final long[] zoneBounds;
 
@@ -68,6 +68,7 @@ final class RecordTraits {
       UncontestedCommits uncontested,
       RecordGaps gaps,
       Outages outages,
+      LackedRuns runs,
       int keys) {
     recentTransactions = new AnswersByBatch<>(keys, this::findTransaction);
     replicas = context.replicas();
@@ -81,6 +82,7 @@ final class RecordTraits {
                 replicas.stream().flatMapToLong(RecordTraits::events),
                 loggedBounds(context),
                 outages.cleanableBounds(),
+                runs.bounds(),
                 segmentsAround(rangeBounds))
             .flatMapToLong(each -> each)
             .flatMap(

@@ -25,6 +25,7 @@ import org.logdiff.analysis.diagnosis.compare.diagnosis.RangeLosses.Loss;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Support;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
+import org.logdiff.analysis.diagnosis.compare.evidence.LackedRuns;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
@@ -38,9 +39,7 @@ import org.logdiff.analysis.report.LifeEvent;
  *
  * <p><b>Ruled out</b> if a file has the tombstone, or if two losers have received the value
  * independently. A range within a segment is also ruled out if its broker has not restarted since
- * the value was written, because a cleaner cannot merge a file that was cut under the broker. A
- * range at the log start is taken for compaction if the holders had an outage, because a removed
- * first segment raises the log start.
+ * the value was written, because a cleaner cannot merge a file that was cut under the broker.
  *
  * <pre>
  * history: replicas 2 | a=1 | roll | k=1 | roll | cut 2 | b=1 b=2
@@ -58,9 +57,6 @@ import org.logdiff.analysis.report.LifeEvent;
  * </pre>
  */
 public final class LostRange implements CauseAcrossKeys {
-  /** So many consecutive values are rather lost together than deleted together. */
-  private static final int LOST_TOGETHER = 3;
-
   private final CauseEvidence evidence;
   private final RangeLosses losses;
 
@@ -175,7 +171,7 @@ public final class LostRange implements CauseAcrossKeys {
       return Optional.of(deletion.support());
     }
     return losses.mayHoldersLackTombstones(difference, loss.any())
-        ? Optional.of(loss.any().keys() >= LOST_TOGETHER ? POSSIBLE : deletion.support())
+        ? Optional.of(loss.any().keys() >= LackedRuns.LOST_TOGETHER ? POSSIBLE : deletion.support())
         : Optional.empty();
   }
 

@@ -118,12 +118,10 @@ public final class MissedAbort implements Cause {
     }
   }
 
-  /**
-   * A tie with the missed tombstone suffices only if this partition is known to have transactions.
-   */
+  /** A transaction is no likely cause in a partition that is not known to have any. */
   private boolean needsFewOutages(Difference difference, Outages.Miss abort) {
     long further = traces.furtherOutages(difference, abort);
-    return hasPartitionTransactions() ? further <= 0 : further < 0;
+    return hasPartitionTransactions() && further <= 0;
   }
 
   private boolean hasPartitionTransactions() {

@@ -43,11 +43,11 @@ import org.logdiff.analysis.report.LifeEvent;
  * kafka2   k=1    .      f=2    COMMIT
  * kafka3   k=1    .      f=2    COMMIT
  *
- * finding: marker-lost-on-all-replicas
  * finding: disputed-value
  *   cause: lost-tombstone on kafka2 (away)
  *   cause: lost-abort-marker on kafka1 (tail-cut-off)
  *   cause: lost-tombstone on kafka3 (away)
+ * finding: marker-lost-on-all-replicas
  * finding: unclean-election
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
