@@ -67,6 +67,14 @@ class ServedAbortsLawTest {
     }
   }
 
+  @Test
+  void aTombstoneThatRepairsAMissedOneIsNoSignOfAnAbort() {
+    String life =
+        "history: p1: protocol 1 | p1: begin k=1 h=1 h=2 commit | cut 2 | k=- | f=1 | clean | back 2 | clean";
+    assertFalse(findings(new WrittenCase(life)).isEmpty());
+    assertEquals(Set.of(), findings(new WrittenCase(life + " | k=-")));
+  }
+
   /** No time passes, so no cleaner removes a marker or a tombstone that a replica still needs. */
   @Test
   void healthyReplicasAgreeAtAnyCheckpoints() {

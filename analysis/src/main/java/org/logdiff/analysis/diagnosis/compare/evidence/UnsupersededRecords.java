@@ -43,9 +43,15 @@ public final class UnsupersededRecords {
    * @param holder serves the record
    * @param witness lacks it
    * @param keepsOlderValue whether the witness has a value that the record would have superseded
+   * @param isDeletedSince whether the key's latest record is a tombstone
    */
   public record Removal(
-      long offset, int holder, int witness, boolean isTombstone, boolean keepsOlderValue) {}
+      long offset,
+      int holder,
+      int witness,
+      boolean isTombstone,
+      boolean keepsOlderValue,
+      boolean isDeletedSince) {}
 
   UnsupersededRecords(PartitionContext context, PartitionTransactions transactions)
       throws IOException {
@@ -74,7 +80,8 @@ public final class UnsupersededRecords {
   /**
    * By any thread.
    *
-   * @param states from an index on, each replica's latest record of a key below {@link #mappedEnd}
+   * @param states those of {@link KeyViews}, and from an index on each replica's latest record of a
+   *     key below {@link #mappedEnd}
    */
   void judge(long[] states, int from) {
     int replicas = context.replicas().size();
@@ -90,7 +97,8 @@ public final class UnsupersededRecords {
                   holder,
                   witness,
                   KeyState.isTombstone(served),
-                  KeyState.isValue(left)));
+                  KeyState.isValue(left),
+                  KeyState.isTombstone(states[holder])));
         }
       }
     }

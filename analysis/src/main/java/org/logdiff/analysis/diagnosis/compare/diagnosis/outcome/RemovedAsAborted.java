@@ -75,7 +75,15 @@ record RemovedAsAborted(OutcomeEvidence evidence) implements OutcomeRule {
         since.presence(removal.witness()) == Presence.IN_SYNC
             || context.knowsSources()
             || (context.cluster().assignedNodes().isEmpty() && removal.keepsOlderValue());
+    // A repair answers a missed tombstone with a new one, and leaves these files until the next
+    // pass.
+    boolean mayBeRepaired =
+        removal.isDeletedSince()
+            && !removal.keepsOlderValue()
+            && part.decision().isEmpty()
+            && !evidence.wasOpenAtAStop(part);
     return isLikelier
+        && !mayBeRepaired
         && areCleanersKnown
         && (removal.keepsOlderValue() || isHolderAway || !mayBeInPass(context));
   }
