@@ -318,7 +318,7 @@ public final class ClusterComparison {
         partition,
         missing.count() == 0 ? 0 : missing.count() + held.size(),
         missing
-            .note(node -> witnesses.copies().hasMovedDuringCopy(partition, node))
+            .note(node -> witnesses.copies().hasMovedDuringCopy(partition, node), List.of())
             .filter(NotExamined::leavesVerdictOpen)
             .map(
                 note ->

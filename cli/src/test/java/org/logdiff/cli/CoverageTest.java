@@ -74,12 +74,12 @@ class CoverageTest {
 
   @Test
   void brokersNamedOneByOneAreGreenAndSayWhoIsMissing() throws IOException {
-    Path one = LOST.resolve("kafka1");
-    Path three = LOST.resolve("kafka3");
+    Path one = Samples.named("healthy").broker("kafka1");
+    Path two = Samples.named("healthy").broker("kafka2");
     Run run =
         run(
             one,
-            three,
+            two,
             "-p",
             "foo-0",
             "--metrics",
@@ -91,7 +91,7 @@ class CoverageTest {
     assertEquals(0, run.status());
     assertRun(
         0,
-        "foo-0: consistent on the compared replicas. Broker 2 was not compared, and has been out of the ISR.",
+        "foo-0: consistent on the compared replicas. Broker 3 was not compared, and has been out of the ISR.",
         run);
     assertTrue(
         Files.readString(folder.resolve("m.prom"))
@@ -105,7 +105,49 @@ class CoverageTest {
             .readTree(folder.resolve("r.json").toFile())
             .path("replicasNotCompared")
             .asInt());
-    assertRun(3, "all are required", run(one, three, "-p", "foo-0", "--require-all-replicas"));
+    assertRun(3, "all are required", run(one, two, "-p", "foo-0", "--require-all-replicas"));
+  }
+
+  @Test
+  void aBrokerThatWasOnlyStoppedFirstNeedNotBeGiven() {
+    for (String name : List.of("healthy-after-outage", "healthy-transactions-tv0", "behind")) {
+      Path sample = Samples.named(name).directory();
+      assertRun(
+          0,
+          "consistent on the compared replicas",
+          run(sample.resolve("kafka1"), sample.resolve("kafka2"), "-p", "foo-0"));
+    }
+  }
+
+  /** By the sample's truth, broker 2 missed a tombstone. */
+  @Test
+  void aBrokerThatWasAwayForLongMustBeGiven() {
+    Path one = LOST.resolve("kafka1");
+    Path three = LOST.resolve("kafka3");
+    String why = "2 has been out of the ISR for long enough to miss a tombstone";
+
+    assertRun(3, why, run(one, three, "-p", "foo-0"));
+    assertRun(3, why, run("risk", one, three, "-p", "foo-0"));
+    assertRun(0, why, run("key", "user-17", one, three, "-p", "foo-0"));
+  }
+
+  @Test
+  void keyDoesNotSayWhatConsumersGetFromSuchALeader() throws IOException {
+    Path one = copy("kafka1", "early", "none");
+    // The metadata log is cut while broker 2 is the leader.
+    Path metadata = one.resolve("__cluster_metadata-0").resolve("00000000000000000000.log");
+    ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(metadata));
+    int end = 0;
+    while (log.getLong(end) <= 86) {
+      end += Long.BYTES + Integer.BYTES + log.getInt(end + Long.BYTES);
+    }
+    Files.write(metadata, Arrays.copyOf(log.array(), end));
+
+    for (String key : List.of("user-17", "color")) {
+      Run run = run("key", key, one, "-p", "foo-0");
+      assertRun(3, "Broker 2 is the leader of foo-0, and was not given, so these files", run);
+      assertFalse(run.words().contains("empty store"), run.out());
+    }
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerWords;
 import org.logdiff.cli.key.cause.KeyForms;
 import org.logdiff.cli.key.cause.MisdirectionWords;
+import org.logdiff.cli.key.cause.MissingReplicaWords;
 import org.logdiff.cli.key.cause.TopicWords;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.option.ClusterOptions;
@@ -342,13 +343,19 @@ public final class KeyCommand extends ConsoleCommand {
   }
 
   private int tell(KeySearch found, KeyQuestion question, KeyDiagnosis diagnosis) {
-    KeySearch search =
+    KeySearch ofGiven =
         withUnreadFiles(
             found.histories().isEmpty()
                 ? KeySearch.joined(
                     List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
                 : found);
-    List<Answer> answers = question.answers(diagnosis, search, keys());
+    List<Answer> answers = question.answers(diagnosis, ofGiven, keys());
+    List<String> unseen =
+        answers.stream()
+            .flatMap(each -> MissingReplicaWords.addTo(each, diagnosis).stream())
+            .toList();
+    KeySearch search =
+        KeySearch.joined(List.of(ofGiven, new KeySearch(List.of(), 0, List.of(), unseen)));
     return write(
         () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));
   }

@@ -86,7 +86,12 @@ public final class KeyInquiry {
             (partition, sources) -> {
               TopicSearch search = searches.get(partition.topic());
               if (topicsWithKey.contains(partition.topic()) || search.mayBeCompacted()) {
-                search.search(partition, sources, aliases, key -> everyKey.accept(partition, key));
+                search.search(
+                    partition,
+                    sources,
+                    aliases,
+                    key -> everyKey.accept(partition, key),
+                    witnesses.clusterOf(partition, null, sources));
               }
             });
   }
@@ -114,7 +119,13 @@ public final class KeyInquiry {
               new MisdirectedAliases(topic, reader, mostTombstones)
                   .find(search, partitions.values().stream().flatMap(List::stream).toList());
           partitions.forEach(
-              (partition, sources) -> search.search(partition, sources, found, key -> {}));
+              (partition, sources) ->
+                  search.search(
+                      partition,
+                      sources,
+                      found,
+                      key -> {},
+                      witnesses.clusterOf(partition, null, sources)));
         });
   }
 

@@ -3,6 +3,7 @@ package org.logdiff.analysis.command.key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.logdiff.analysis.diagnosis.cleaner.TombstoneSkipping;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
@@ -38,6 +39,8 @@ public record TopicFacts(
    *     replica has no entry if its files do not show that, and an empty one if a pass is due. By
    *     the offset of a served value, the retention that deletes it now.
    * @param laterRetention by replica, the next deletion of a compacted log if none is due yet
+   * @param missingLeader the leader, if its replica was not given
+   * @param awayForLong see {@code LongOutages}
    */
   public record Searched(
       TopicPartition partition,
@@ -49,7 +52,9 @@ public record TopicFacts(
       TombstoneSkipping.Chance skipping,
       Optional<KeyForm> newestWithSchema,
       Map<Long, Map<String, Optional<Obstacle>>> obstacles,
-      Map<String, Obstacle> laterRetention) {}
+      Map<String, Obstacle> laterRetention,
+      OptionalInt missingLeader,
+      List<Integer> awayForLong) {}
 
   /** How many of the topic's partitions were not searched. */
   public int unsearched() {

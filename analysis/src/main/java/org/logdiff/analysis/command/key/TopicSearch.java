@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,6 +22,8 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.CleanerObstacles;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.OtherCleaner;
 import org.logdiff.analysis.diagnosis.cleaner.outliving.PassedTombstones;
+import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
+import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
@@ -100,7 +103,8 @@ final class TopicSearch {
       TopicPartition partition,
       List<ReplicaSource> sources,
       Set<Bytes> aliases,
-      Consumer<Bytes> everyKey) {
+      Consumer<Bytes> everyKey,
+      ClusterWord cluster) {
     has(partition);
     Map<ReplicaSource, ReplicaScan> scans = new LinkedHashMap<>();
     Map<Long, Map<String, Optional<Obstacle>>> obstacles = new HashMap<>();
@@ -145,6 +149,13 @@ final class TopicSearch {
           .reduce(CommitTrail::orFuller)
           .ifPresent(trail -> commits.put(found, trail));
     }
+    List<Replica> read = all.stream().map(scan -> scan.replica).toList();
+    int leader = cluster.placement(partition).leader();
+    boolean isLeaderMissing =
+        leader >= 0
+            && sources.stream()
+                .allMatch(
+                    each -> each.logDir().nodeId().filter(node -> node != leader).isPresent());
     searched.add(
         new TopicFacts.Searched(
             partition,
@@ -159,7 +170,9 @@ final class TopicSearch {
                 .max(Comparator.comparingLong(scan -> scan.replica.logEndOffset()))
                 .map(scan -> scan.newestWithSchema),
             obstacles,
-            laterRetention));
+            laterRetention,
+            isLeaderMissing ? OptionalInt.of(leader) : OptionalInt.empty(),
+            LongOutages.ofOthers(partition, cluster, read)));
   }
 
   private TombstoneSkipping.Chance skipping(ReplicaScan scan) {

@@ -14,7 +14,8 @@ import org.logdiff.format.TopicPartition;
 
 /**
  * The assigned replicas of a partition that are not there. One that the user left out does not
- * leave the verdict open; one that is missing by accident does.
+ * leave the verdict open, unless it had one of the {@link LongOutages}; one that is missing by
+ * accident does.
  */
 public final class MissingReplicas {
   private final Placement placement;
@@ -69,8 +70,9 @@ public final class MissingReplicas {
 
   /**
    * @param hasMoved by node id, whether the replica moved while the brokers were copied
+   * @param awayForLong see {@link LongOutages#ofOthers}
    */
-  public Optional<NotExamined> note(Predicate<Integer> hasMoved) {
+  public Optional<NotExamined> note(Predicate<Integer> hasMoved, List<Integer> awayForLong) {
     if (!placement.isKnown() && !given.areAllRead()) {
       return Optional.of(
           new NotExamined(
@@ -95,6 +97,17 @@ public final class MissingReplicas {
             ? "the rest"
             : (count == 1 ? "the replica on broker " : "the replicas on brokers ")
                 + nodes.stream().map(Object::toString).collect(Collectors.joining(", "));
+    if (!isLeftOut && given.areNamedOneByOne() && !awayForLong.isEmpty()) {
+      return Optional.of(
+          new NotExamined(
+                  null,
+                  (assigned - count) + " of " + assigned + " replicas given",
+                  LongOutages.inWords(awayForLong)
+                      + "; add "
+                      + (awayForLong.size() == 1 ? "its log dir" : "their log dirs"),
+                  true)
+              .withCause(NotExamined.Cause.MISSING_REPLICAS));
+    }
     String why =
         isLeftOut && nodes.stream().allMatch(hasMoved)
             ? " moved at about the time of the copy: copy it again, from all log dirs of its broker"

@@ -48,7 +48,11 @@ public final class PartitionCoverage {
     MissingReplicas missing =
         new MissingReplicas(
             partition, placement, replicas.stream().map(Replica::nodeId).toList(), given);
-    missing.note(node -> copies.hasMovedDuringCopy(partition, node)).ifPresent(notes::add);
+    missing
+        .note(
+            node -> copies.hasMovedDuringCopy(partition, node),
+            LongOutages.ofOthers(partition, cluster, replicas))
+        .ifPresent(notes::add);
     List<Coverage.UnknownEvidence> unknown = new ArrayList<>();
     for (EvidenceKind kind : EvidenceKind.values()) {
       List<String> names =
