@@ -3,9 +3,11 @@ package org.logdiff.analysis.command.examination;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
@@ -38,13 +40,24 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
    */
   public Optional<Finding> wrongRecords(boolean isCompacted) {
     return findings()
-        .filter(finding -> finding.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-        .filter(finding -> !KindTable.lacksBeginning(finding))
         .filter(
             finding ->
-                (isCompacted && KindTable.of(finding).isLoss())
+                (isCompacted && isLossOfSome(finding))
                     || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG))
         .findFirst();
+  }
+
+  /** Whether the replicas differ in their keys or markers, and this one is not called correct. */
+  public boolean isUnproven() {
+    return partition.findings().stream().anyMatch(ComparedReplica::isLossOfSome)
+        && Assessment.of(PartitionFacts.of(partition)).correct().stream()
+            .noneMatch(own -> own.name().equals(replica.name()));
+  }
+
+  private static boolean isLossOfSome(Finding finding) {
+    return KindTable.of(finding).isLoss()
+        && finding.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS
+        && !KindTable.lacksBeginning(finding);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.command.examination.ComparedReplica;
 import org.logdiff.analysis.command.examination.ReplicaExamination;
@@ -224,29 +225,39 @@ public final class TopicExport {
     }
   }
 
-  /** A replica that missed a tombstone or a marker would bring deleted or aborted records back. */
-  private Opened withoutKnownLoss(List<Opened> bestFirst) {
-    Opened first = bestFirst.get(0);
-    List<String> objections = new ArrayList<>();
-    for (Opened each : bestFirst) {
-      Optional<String> objection = each.given().objection();
-      if (objection.isEmpty()
-          && (!each.given().mayBeCompacted()
-              || each.given().compared().stream()
-                  .allMatch(own -> own.missingOffsets().isEmpty()))) {
+  /**
+   * A replica that missed a tombstone or a marker would bring deleted or aborted records back. A
+   * finding may blame the wrong side, so it is not enough that none blames a replica.
+   */
+  private static Opened withoutKnownLoss(List<Opened> bestFirst) {
+    List<Opened> unblamed =
+        bestFirst.stream()
+            .filter(each -> each.given().objection().isEmpty())
+            .filter(each -> !isCompactedAnd(each, own -> !own.missingOffsets().isEmpty()))
+            .toList();
+    for (Opened each : unblamed) {
+      if (!isCompactedAnd(each, ComparedReplica::isUnproven)) {
         return each;
       }
-      objection.filter(why -> !objections.contains(why)).ifPresent(objections::add);
     }
-    first
-        .notes()
+    List<String> objections =
+        bestFirst.stream().flatMap(each -> each.given().objection().stream()).distinct().toList();
+    Opened best = (unblamed.isEmpty() ? bestFirst : unblamed).get(0);
+    best.notes()
         .add(
             new NotExamined(
                 null,
                 "which replica has the right records",
-                (objections.isEmpty() ? "each lacks a segment" : Words.and(objections))
+                (!unblamed.isEmpty()
+                        ? "the replicas differ, and the files do not prove that the exported one is correct"
+                        : objections.isEmpty() ? "each lacks a segment" : Words.and(objections))
                     + ". Compare the replicas with logdiff before you produce the records",
                 true));
-    return first;
+    return best;
+  }
+
+  private static boolean isCompactedAnd(Opened opened, Predicate<ComparedReplica> compared) {
+    return opened.given().mayBeCompacted()
+        && opened.given().compared().filter(compared).isPresent();
   }
 }
