@@ -199,6 +199,7 @@ public record LossDetail(
   /** Whether a finding's timeline has one outage, and no other outage can be the cause. */
   public static boolean hasOnlyOneOutage(Finding finding) {
     return !finding.detail().outage().mayBeOther()
+        && !finding.detail().marker().isCompleteBeforeOutages()
         && finding.timeline().stream().filter(TimelineEntry::isAbsence).count() == 1;
   }
 

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  *     deleted which key
  * @param hidesOnlyObsoleteRecords no other replica serves the committed records that the replica
  *     hides
+ * @param isCompleteBeforeOutages the replica was still in the ISR when the transaction was complete
  */
 public record MarkerFacts(
     Lack servedAs,
@@ -36,11 +37,12 @@ public record MarkerFacts(
     boolean beginsBelowLogStart,
     boolean endsBelowLogStart,
     boolean doKeysFitOthers,
-    boolean hidesOnlyObsoleteRecords) {
+    boolean hidesOnlyObsoleteRecords,
+    boolean isCompleteBeforeOutages) {
   static final MarkerFacts NONE =
       new MarkerFacts(
           Lack.NONE, Lack.NONE, Lack.NONE, Lack.NONE, false, false, false, false, false, false,
-          false, false);
+          false, false, false);
 
   /** The components of a copy, for {@link FindingDetail#with(Consumer)}. */
   public final class Draft {
@@ -56,6 +58,7 @@ public record MarkerFacts(
     public boolean endsBelowLogStart = MarkerFacts.this.endsBelowLogStart;
     public boolean doKeysFitOthers = MarkerFacts.this.doKeysFitOthers;
     public boolean hidesOnlyObsoleteRecords = MarkerFacts.this.hidesOnlyObsoleteRecords;
+    public boolean isCompleteBeforeOutages = MarkerFacts.this.isCompleteBeforeOutages;
 
     private Draft() {}
 
@@ -72,7 +75,8 @@ public record MarkerFacts(
           beginsBelowLogStart,
           endsBelowLogStart,
           doKeysFitOthers,
-          hidesOnlyObsoleteRecords);
+          hidesOnlyObsoleteRecords,
+          isCompleteBeforeOutages);
     }
   }
 

@@ -494,6 +494,9 @@ final class MissedRecords implements CauseParagraph {
           + it
           + ".";
     }
+    if (areCompleteBeforeOutages()) {
+      return outageInShort();
+    }
     if (!events.equals(EnumSet.of(LifeEvent.AWAY))) {
       return outages.map(times -> broker + " was out of the ISR " + times + ".").orElse("");
     }
@@ -511,7 +514,16 @@ final class MissedRecords implements CauseParagraph {
           + (findings.size() > 1 ? "them" : "it")
           + " after its offset map was full (KAFKA-21410), which needs no outage.";
     }
-    return findings.stream().anyMatch(placed -> placed.finding().detail().outage().mayBeCopied())
+    if (findings.stream()
+        .map(PlacedFinding::finding)
+        .anyMatch(MissedKinds::isMissedOrLostWithSegment)) {
+      return (isOnlyProbable ? "If so, either the leader" : "Either the leader")
+          + missed
+          + ", or "
+          + broker
+          + " has lost a segment.";
+    }
+    return mayBeCopied()
         ? (isOnlyProbable ? "If so, either the leader" : "Either the leader")
             + missed
             + ", or "
@@ -523,6 +535,15 @@ final class MissedRecords implements CauseParagraph {
 
   /** When the broker was out of the ISR, or else what the files show of that time. */
   String outageInShort() {
+    if (areCompleteBeforeOutages()) {
+      return "%s left the ISR after %s, so it %s."
+          .formatted(
+              broker,
+              theRecords(),
+              mayBeCopied()
+                  ? "lost a segment, or was copied from a broker with that loss"
+                  : "probably lost a segment");
+    }
     if (findings.stream()
         .map(placed -> placed.finding().fault())
         .allMatch(fault -> fault != null && fault.event() == LifeEvent.MADE_ANEW)) {
@@ -551,6 +572,15 @@ final class MissedRecords implements CauseParagraph {
                         + times
                         + ".")
             .orElse("");
+  }
+
+  private boolean mayBeCopied() {
+    return findings.stream().anyMatch(placed -> placed.finding().detail().outage().mayBeCopied());
+  }
+
+  private boolean areCompleteBeforeOutages() {
+    return findings.stream()
+        .allMatch(placed -> placed.finding().detail().marker().isCompleteBeforeOutages());
   }
 
   private String untilReturn() {

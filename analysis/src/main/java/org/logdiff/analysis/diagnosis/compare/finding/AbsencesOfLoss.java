@@ -103,11 +103,13 @@ public final class AbsencesOfLoss {
         mayBeOtherLong
             || (!absences.isEmpty() && mayBeOther(finding, r, absences, this::withoutHarmless));
     String doubt =
-        mayBeOtherLong || absences.size() > 1
-            ? "; another outage may be the cause"
-            : mayBeOther
-                ? "; a shorter outage may be the cause, if delete.retention.ms was that low"
-                : "";
+        finding.detail().marker().isCompleteBeforeOutages()
+            ? "; the transaction was complete before that"
+            : mayBeOtherLong || absences.size() > 1
+                ? "; another outage may be the cause"
+                : mayBeOther
+                    ? "; a shorter outage may be the cause, if delete.retention.ms was that low"
+                    : "";
     List<ClusterWord.Absence> inOrder =
         absences.stream().sorted(Comparator.comparingLong(ClusterWord.Absence::fromMs)).toList();
     List<ClusterWord.Absence> copies =

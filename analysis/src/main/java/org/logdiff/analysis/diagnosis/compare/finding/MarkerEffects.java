@@ -198,13 +198,15 @@ final class MarkerEffects {
       Optional.ofNullable(view.hidden(r, part, decisions.assumed())).ifPresent(effects::add);
     }
     if (isConsequence(key, part, r)) {
+      long missing = lastMissing(key, r);
+      // Above the transaction's last known record, no file shows what has superseded it.
       effects.add(
           new Effect(
               context.name(r),
               null,
-              "its own cleaner treated aborted data as committed and removed the committed record"
-                  + " at offset "
-                  + lastMissing(key, r),
+              (missing > part.lastOffset() ? "its own cleaner may have" : "its own cleaner")
+                  + " treated aborted data as committed and removed the committed record at offset "
+                  + missing,
               null));
     }
     return effects;

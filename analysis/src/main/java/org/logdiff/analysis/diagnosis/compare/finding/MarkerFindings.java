@@ -67,6 +67,7 @@ public final class MarkerFindings {
   private final OldCleanerBugs bugs;
   private final LeaderlessTimes leaderless;
   private final SkippedMarkerReadings skipped;
+  private final LostSegmentReadings segments;
 
   /** By the first offset of a transaction, the mask of the replicas that lack its marker. */
   private final Map<Long, Integer> lacking;
@@ -87,6 +88,7 @@ public final class MarkerFindings {
     ends = diagnosis.ends();
     leaderless = details.leaderless();
     skipped = new SkippedMarkerReadings(evidence);
+    segments = new LostSegmentReadings(evidence);
     lacking =
         ends.stream()
             .collect(
@@ -132,7 +134,9 @@ public final class MarkerFindings {
           end.loss() == null
               ? contradiction(end.part(), end.replica(), end.place())
               : finding(end.loss(), end.place());
-      findings.accept(skipped.addedTo(finding, end.part(), end.replica()));
+      findings.accept(
+          segments.addedTo(
+              skipped.addedTo(finding, end.part(), end.replica()), end.part(), end.replica()));
     }
     return findings.toList();
   }
