@@ -67,7 +67,7 @@ public final class NotedHistory {
    */
   private NotedHistory(
       History history, List<ControllerNote> notes, long trimmedAtMs, long untilMs) {
-    this(history, "compact", notes, trimmedAtMs, untilMs);
+    this(history, firstPolicy(history), notes, trimmedAtMs, untilMs);
   }
 
   private NotedHistory(
@@ -90,6 +90,16 @@ public final class NotedHistory {
       take(history, note);
     }
     trimOnce();
+  }
+
+  /** Kafka moves no log start of a topic that is only compacted. */
+  private static String firstPolicy(History history) {
+    return history.events().stream()
+            .takeWhile(event -> !(event instanceof Event.SetPolicy))
+            .anyMatch(
+                event -> event instanceof Event.DeleteRecords || event instanceof Event.DeleteOld)
+        ? "compact,delete"
+        : "compact";
   }
 
   private void take(History history, ControllerNote note) {

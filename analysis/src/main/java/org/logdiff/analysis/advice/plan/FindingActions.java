@@ -485,7 +485,11 @@ final class FindingActions {
       case LAST_KNOWN_LEADER_ELECTED -> List.of();
       case UNCLEAN_ELECTION, RECORDS_LOST_IN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
       case MISPLACED_GROUP_OFFSETS -> List.of(Note.COMMIT_OFFSETS_AGAIN);
-      case SEGMENT_LOST_ON_ALL_REPLICAS -> List.of(Note.RESTORE_SEGMENT_FROM_BACKUP);
+      case SEGMENT_LOST_ON_ALL_REPLICAS ->
+          List.of(
+              finding.detail().logStart().refusesDeleteRecords()
+                  ? Note.SEND_LOST_KEYS_AGAIN
+                  : Note.RESTORE_SEGMENT_FROM_BACKUP);
       case GROUP_AHEAD_OF_LOG -> List.of(Note.ASK_ABOUT_LOST_RECORDS, Note.CHECK_GROUP_OFFSETS);
       case FUTURE_TIMESTAMP -> List.of(Note.CORRECT_PRODUCER_CLOCK);
       // The steps depend on the cause, which only the replay of a start tells.

@@ -125,6 +125,22 @@ record ContradictionWords(Subject subject) {
         .build();
   }
 
+  /** A follower would delete restored segments again, because it adopts the leader's log start. */
+  Advice sendLostKeysAgain() {
+    return new AdviceBuilder(
+            Title.of("Have the keys that " + subject.partitions() + " has lost sent again")
+                .tail(", and ", "Until then, ", "wipe no store that was filled from the topic"))
+        .say(
+            "See first whether a broker has the first segments, and only the copies lack them. If a broker has been down since the loss, copy its directory before it starts.")
+        .say(
+            "Ask the team that produces to the topic to send the present value of each key again. A backup or a consumer's store shows which keys are missing, but some of those may have been deleted since.")
+        .say(
+            "Do not put old segments back, because a follower adopts its leader's log start and deletes them again. A rebuild does not help either.")
+        .say(
+            "Find out what has deleted the files, and then give the finding's fingerprint to --known.")
+        .build();
+  }
+
   Advice commitOffsetsAgain() {
     SortedMap<String, SortedMap<TopicPartition, Long>> offsets =
         MisplacedGroups.offsetsIn(subject.findings());

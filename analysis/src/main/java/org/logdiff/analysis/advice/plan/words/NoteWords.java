@@ -70,6 +70,7 @@ record NoteWords(Subject subject) {
               "Do not delete the topics' directories. They survive a start as -stray.");
       case FIND_WRONG_FILE -> new ContradictionWords(subject).findWrongFile();
       case RESTORE_SEGMENT_FROM_BACKUP -> new ContradictionWords(subject).restoreSegment();
+      case SEND_LOST_KEYS_AGAIN -> new ContradictionWords(subject).sendLostKeysAgain();
       case COMMIT_OFFSETS_AGAIN -> new ContradictionWords(subject).commitOffsetsAgain();
       case USE_LAST_RELEASE ->
           note(

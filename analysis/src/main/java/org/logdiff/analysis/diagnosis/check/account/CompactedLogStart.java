@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * Finds first segments that are gone from a topic that is only compacted. Nothing moves the start
@@ -33,7 +35,11 @@ public final class CompactedLogStart {
       return false;
     }
     // Trimmed epochs are a sign of retention, which only the whole history of the policy rules out.
-    boolean needsProof = hasTrimmedEpochs(replica);
+    return wasOnlyCompacted(replica, topic, hasTrimmedEpochs(replica));
+  }
+
+  private static boolean wasOnlyCompacted(
+      Replica replica, TopicConfiguration topic, boolean needsProof) {
     return topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
         .allMatch(
             policy ->
@@ -65,6 +71,40 @@ public final class CompactedLogStart {
       }
     }
     return notes;
+  }
+
+  /**
+   * The offsets that no replica has any more.
+   *
+   * @param sign a clause that says why retention has not deleted them
+   */
+  public record Loss(OffsetRange offsets, String sign) {}
+
+  /** Empty if some replica starts at offset 0, or if retention can explain the lowest log start. */
+  public static Optional<Loss> onAll(List<Replica> replicas, TopicConfiguration topic) {
+    long start = replicas.stream().mapToLong(Replica::logStartOffset).min().orElse(0);
+    for (Replica replica : replicas) {
+      if (replica.segments().get(0).baseOffset() != start
+          || replica.logStartOffset() != start
+          || !replica.inventory().lacks(EvidenceKind.REMOTE_SEGMENTS)) {
+        continue;
+      }
+      long epochsFrom = replica.leaderEpochs().firstStartOffset().orElse(start);
+      if (epochsFrom < start && wasOnlyCompacted(replica, topic, false)) {
+        return Optional.of(
+            new Loss(
+                new OffsetRange(epochsFrom, start - 1),
+                "the leader epochs of %s begin at offset %d, and retention would have trimmed them"
+                    .formatted(replica.name(), epochsFrom)));
+      }
+      if (start > 0 && wasOnlyCompacted(replica, topic, true)) {
+        return Optional.of(
+            new Loss(
+                new OffsetRange(0, start - 1),
+                "the topic has had cleanup.policy=compact since it was created"));
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean hasTrimmedEpochs(Replica replica) {

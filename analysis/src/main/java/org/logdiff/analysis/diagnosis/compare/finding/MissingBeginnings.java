@@ -64,6 +64,7 @@ public final class MissingBeginnings {
   }
 
   public void addTo(PartitionDraft draft) throws IOException {
+    LostBeginning.addTo(draft, context);
     for (Gap gap : gaps) {
       if (gap.proof() == Proof.NONE) {
         if (!gap.retention().refusesDeleteRecords()) { // CompactedLogStart has noted the others
