@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -83,6 +84,25 @@ class ComparedIndexesTest {
       Files.write(index, intact);
     }
     assertNotEquals(0, faults);
+  }
+
+  @Test
+  void aTimeIndexThatEndsInZerosMisleadsKafka() throws IOException {
+    writeLongLogs(new Random(3));
+    Path index = folder.resolve("kafka2/foo-0/00000000000000000000.timeindex");
+    Files.write(index, new byte[120], StandardOpenOption.APPEND);
+    assertEquals(Verdict.INCONSISTENT, compare(WHOLE).verdict());
+    try (UnifiedLog sound = open("kafka1");
+        UnifiedLog misled = open("kafka2")) {
+      assertNotEquals(offsetAt(sound, TIME_MS + 500), offsetAt(misled, TIME_MS + 500));
+    }
+  }
+
+  private static long offsetAt(UnifiedLog log, long timestampMs) {
+    return log.fetchOffsetByTimestamp(timestampMs, Optional.empty())
+        .timestampAndOffsetOpt()
+        .orElseThrow()
+        .offset;
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
+import org.logdiff.format.index.TimeIndex;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -129,6 +131,12 @@ class MergedWhileReadTest {
       Files.copy(keptOld, kept);
       if (suffix.equals(".log") || suffix.equals(".txnindex")) {
         Files.write(kept, Files.readAllBytes(mergedOld), StandardOpenOption.APPEND);
+      } else if (suffix.equals(".timeindex")) {
+        ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(mergedOld));
+        for (int at = Long.BYTES; at < entries.limit(); at += TimeIndex.ENTRY_SIZE_BYTES) {
+          entries.putInt(at, entries.getInt(at) + (int) (baseOffset - KEPT_BASE_OFFSET));
+        }
+        Files.write(kept, entries.array(), StandardOpenOption.APPEND);
       }
     }
     Files.delete(file(baseOffset, ".snapshot"));

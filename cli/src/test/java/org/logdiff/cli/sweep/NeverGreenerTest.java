@@ -61,8 +61,9 @@ class NeverGreenerTest {
       Answer compared = answer("compare", copy);
       alarms += checked.status() == 0 ? 0 : 1;
       if ((compared.status() == 0 && checked.status() != 0)
-          || checked.findings().stream()
-              .anyMatch(id -> OF_INDEXES.contains(id) && !compared.findings().contains(id))) {
+          || (!compared.findings().contains("damaged-batch")
+              && checked.findings().stream()
+                  .anyMatch(id -> OF_INDEXES.contains(id) && !compared.findings().contains(id)))) {
         greener.add(mishap + (isOnAll ? " on all: " : ": ") + checked + ", but " + compared);
       }
       for (Path logDir : copy.brokers()) {

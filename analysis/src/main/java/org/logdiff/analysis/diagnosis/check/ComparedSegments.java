@@ -1,12 +1,14 @@
 package org.logdiff.analysis.diagnosis.check;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
 import org.logdiff.analysis.diagnosis.check.core.CheckContext;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
@@ -14,7 +16,10 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.walk.SpareThreads;
+import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.DirectoryEntry;
 
@@ -48,10 +53,16 @@ public final class ComparedSegments {
    *
    * @param topicId null if unknown
    * @param isCompacted by the settings, as far as they are known
+   * @param others the findings so far. A damaged log can make its indexes seem wrong, and its
+   *     repair replaces them
    * @param notes takes what could not be examined
    */
   public List<Finding> findings(
-      String partition, String topicId, boolean isCompacted, List<NotExamined> notes)
+      String partition,
+      String topicId,
+      boolean isCompacted,
+      List<Finding> others,
+      List<NotExamined> notes)
       throws IOException {
     List<Finding> all = new ArrayList<>();
     for (OfReplica each : replicas) {
@@ -61,12 +72,23 @@ public final class ComparedSegments {
       if (each.suspects.isEmpty() || replica.fetched().isPresent()) {
         continue;
       }
-      CopyDoubts copy = new CopyDoubts(List.of(replica), isCompacted, CopyDoubts.Cluster.UNKNOWN);
+      // The time index of a merged segment shows a cleaner, even if no setting or checkpoint does.
+      boolean isCleaned =
+          isCompacted || !CopyLimits.of(replica, true, List.of()).merged().isEmpty();
+      CopyDoubts copy = new CopyDoubts(List.of(replica), isCleaned, CopyDoubts.Cluster.UNKNOWN);
       ReplicaFindings found =
           new ReplicaFindings(
               CheckContext.of(replica, partition, topicId, Set.of()), copy::revised);
+      Set<Path> damaged =
+          others.stream()
+              .filter(finding -> finding.kind() == FindingKind.DAMAGED_BATCH)
+              .flatMap(finding -> finding.exhibits().stream().limit(1))
+              .map(Exhibit::file)
+              .collect(Collectors.toSet());
       for (Segment segment : each.suspects) {
-        readAgain(segment, found, notes);
+        if (!damaged.contains(segment.log().path())) {
+          readAgain(segment, found, notes);
+        }
       }
       all.addAll(found.listed());
       notes.addAll(copy.notesOn(0));

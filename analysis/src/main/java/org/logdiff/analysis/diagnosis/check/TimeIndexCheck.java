@@ -9,6 +9,7 @@ import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
 import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
 import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SpanKind;
@@ -46,6 +47,7 @@ final class TimeIndexCheck implements IndexCheck {
   private TimeIndex index;
   private long baseOffset;
   private boolean isActive;
+  private boolean endsInZeros;
   private int next;
   private long largest;
   private boolean isTold;
@@ -63,11 +65,24 @@ final class TimeIndexCheck implements IndexCheck {
     isActive = findings.context().isActive(segment);
     SegmentIndex<TimeIndex> opened = SegmentIndex.open(findings, segment, KIND);
     file = opened.file();
-    index = opened.endsInZeros() ? null : opened.content().orElse(null);
+    endsInZeros = opened.endsInZeros();
+    // A broker uses a damaged index too, unless log recovery builds it again.
+    boolean isDamaged = endsInZeros || opened.damaged().isPresent();
+    boolean isUsed =
+        !isUnflushed(segment)
+            || replica.copy().wasRunning()
+            || (!isDamaged && replica.copy().state() != BrokerCopy.State.CRASHED);
+    index = isUsed ? opened.content().or(opened::damaged).orElse(null) : null;
     next = 0;
     largest = Long.MIN_VALUE;
     isTold = false;
     stale = new StaleEntries(findings, segment);
+  }
+
+  private boolean isUnflushed(int segment) {
+    return !isCleanlyStopped
+        && replica.segments().get(segment).extent().nextBaseOffset()
+            > replica.lastStop().recoveryPoint().orElse(0);
   }
 
   @Override
@@ -142,10 +157,14 @@ final class TimeIndexCheck implements IndexCheck {
       }
       return;
     }
-    long last = next == 0 ? -1 : index.entry(next - 1).timestamp();
+    // A broker that opens the file takes its last slot for the largest timestamp of the segment.
+    long last = next == 0 || endsInZeros ? -1 : index.entry(next - 1).timestamp();
     if (!isActive && largest > last && largest > 0) {
       next = Math.max(0, next - 1);
-      wrong("the largest timestamp of the whole segment is " + largest);
+      wrong(
+          (endsInZeros ? "the file ends in zeros, and " : "")
+              + "the largest timestamp of the whole segment is "
+              + largest);
     }
   }
 

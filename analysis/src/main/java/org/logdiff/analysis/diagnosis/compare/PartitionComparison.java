@@ -134,7 +134,8 @@ public final class PartitionComparison implements AutoCloseable {
         evidence
             .survey()
             .segments
-            .findings(draft.partition(), draft.topicId(), isCompacted, ofIndexes));
+            .findings(
+                draft.partition(), draft.topicId(), isCompacted, draft.findings(), ofIndexes));
     draft.addNotes(ofIndexes.stream().distinct().toList());
   }
 

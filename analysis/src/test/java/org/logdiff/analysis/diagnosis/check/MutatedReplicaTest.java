@@ -70,14 +70,23 @@ class MutatedReplicaTest {
             "foo-0 offset-out-of-order"),
         // offset and time indexes
         row(new AppendZeros(CLOSED + ".index", 80), "foo-0 damaged-index"),
-        row(new AppendZeros(CLOSED + ".timeindex", 120), "foo-0 damaged-index"),
+        row(
+            new AppendZeros(CLOSED + ".timeindex", 120),
+            "foo-0 time-index-wrong-entry",
+            "foo-0 damaged-index"),
         row(new AppendZeros(ACTIVE + ".index", 80)),
         row(new AppendZeros(ACTIVE + ".timeindex", 120)),
         row(new ZeroRange(CLOSED + ".index", 0, 112), "foo-0 damaged-index"),
-        row(new ZeroRange(CLOSED + ".timeindex", 0, 168), "foo-0 damaged-index"),
+        row(
+            new ZeroRange(CLOSED + ".timeindex", 0, 168),
+            "foo-0 time-index-wrong-entry",
+            "foo-0 damaged-index"),
         row(new ZeroRange(CLOSED + ".index", 16, 8), "foo-0 damaged-index"),
         row(new CutAt(CLOSED + ".index", 20), "foo-0 damaged-index"),
-        row(new CutAt(CLOSED + ".timeindex", 100), "foo-0 damaged-index"),
+        row(
+            new CutAt(CLOSED + ".timeindex", 100),
+            "foo-0 time-index-wrong-entry",
+            "foo-0 damaged-index"),
         row(new CutAt(CLOSED + ".timeindex", 156), "foo-0 time-index-wrong-entry"),
         row(new CutAt(CLOSED + ".timeindex", 0), "foo-0 time-index-wrong-entry"),
         row(new DropFile(CLOSED + ".index"), "foo-0 missing-index"),

@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,9 +31,14 @@ class LeftoversTest {
               byte[] batches = Files.readAllBytes(log);
               Files.write(
                   log, Arrays.copyOf(batches, RecordBatchHeader.read(batches, 0).sizeBytes()));
-              for (String index : List.of(".index", ".timeindex")) {
-                Files.write(replica.resolve("00000000000000000000" + index), new byte[0]);
-              }
+              Files.write(replica.resolve("00000000000000000000.index"), new byte[0]);
+              RecordBatchHeader kept = RecordBatchHeader.read(batches, 0);
+              Files.write(
+                  replica.resolve("00000000000000000000.timeindex"),
+                  ByteBuffer.allocate(12)
+                      .putLong(kept.maxTimestamp())
+                      .putInt((int) kept.lastOffset())
+                      .array());
               String snapshot = "00000000000000000002.snapshot";
               Files.write(
                   replica.resolve(snapshot),

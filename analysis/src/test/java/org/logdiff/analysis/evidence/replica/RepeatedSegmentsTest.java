@@ -52,13 +52,21 @@ class RepeatedSegmentsTest {
     PartitionReport report =
         ComparedHistory.report(
             History.history(WRITTEN).replay(),
-            logDirs ->
-                Files.copy(
-                    cleaned.resolve(TIME_INDEX),
-                    logDirs.get(0).resolve(ReplicaWriter.PARTITION + "/" + TIME_INDEX),
-                    StandardCopyOption.REPLACE_EXISTING));
+            logDirs -> {
+              Files.delete(logDirs.get(0).resolve(CleanShutdownMarker.FILE_NAME));
+              Files.copy(
+                  cleaned.resolve(TIME_INDEX),
+                  logDirs.get(0).resolve(ReplicaWriter.PARTITION + "/" + TIME_INDEX),
+                  StandardCopyOption.REPLACE_EXISTING);
+            });
     assertEquals(List.of(), ComparedHistory.findings(report));
-    assertEquals(Verdict.CONSISTENT, report.verdict());
+    // As in check, the answer asks whether the broker was running.
+    assertEquals(
+        List.of("the indexes of the segment at 0"),
+        report.notExamined().stream()
+            .filter(note -> note.leavesVerdictOpen())
+            .map(note -> note.what())
+            .toList());
   }
 
   /** Replica 1 is cleaned, and its directory has the files of these old segments as well. */

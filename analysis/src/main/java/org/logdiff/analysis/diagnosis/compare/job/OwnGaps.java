@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.MissingSegmentFinding;
+import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.diagnosis.compare.cluster.Witnesses;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -29,7 +30,8 @@ record OwnGaps(
     for (Replica replica : context.replicas()) {
       for (Entry gap : gapsOf(replica)) {
         // Settings that are known only for today leave room for an earlier compaction.
-        if (context.cluster().policy() == ClusterWord.Policy.NEVER_COMPACTED) {
+        if (gap.reason() == Reason.MISSING
+            && context.cluster().policy() == ClusterWord.Policy.NEVER_COMPACTED) {
           findings.add(MissingSegmentFinding.of(draft.partition(), draft.topicId(), replica, gap));
         } else {
           draft.addNotes(List.of(gap.openNote(replica.name())));
