@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.assess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,12 +114,13 @@ public final class CopyDoubts {
       return Optional.of(finding);
     }
     if (KindTable.comparesIndexWithLog(finding) && own >= 0) {
-      String file = finding.exhibits().get(0).file().getFileName().toString();
-      long segment = LogFileName.parse(file).offset().orElseThrow();
+      Path file = finding.exhibits().get(0).file();
+      long segment = LogFileName.parse(file.getFileName().toString()).offset().orElseThrow();
       return limitsOf(own).merged().contains(segment)
           ? Optional.empty()
           : Optional.of(
               limitsOf(own).mayBeReplaced(replicas.get(own), segment)
+                      || limitsOf(own).hasRolledDuringCopy(replicas.get(own), file)
                   ? doubted(finding, own)
                   : finding);
     }

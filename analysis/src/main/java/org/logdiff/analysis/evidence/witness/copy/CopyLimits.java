@@ -1,6 +1,7 @@
 package org.logdiff.analysis.evidence.witness.copy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -151,19 +152,23 @@ public record CopyLimits(
    */
   private static boolean hasTimeIndexOfMergedSegment(Replica replica, Segment segment)
       throws IOException {
-    Optional<TimeIndexEntry> last;
-    try {
-      last =
-          TimeIndex.lastEntry(replica.view(), SegmentPath.of(segment, LogFileName.Kind.TIME_INDEX));
-    } catch (IOException e) {
-      return false; // the checks report a file that is missing or cannot be read
-    }
+    Optional<TimeIndexEntry> last = lastTimeEntry(replica, segment);
     long offset = last.map(entry -> entry.offset(segment.baseOffset())).orElse(-1L);
     return offset >= segment.extent().nextBaseOffset()
         && new BatchLocator()
             .holding(replica, offset)
             .filter(batch -> batch.header().maxTimestamp() == last.orElseThrow().timestamp())
             .isPresent();
+  }
+
+  /** Empty too if the file is preallocated. */
+  private static Optional<TimeIndexEntry> lastTimeEntry(Replica replica, Segment segment) {
+    try {
+      return TimeIndex.lastEntry(
+          replica.view(), SegmentPath.of(segment, LogFileName.Kind.TIME_INDEX));
+    } catch (IOException e) {
+      return Optional.empty(); // the checks report a file that is missing or cannot be read
+    }
   }
 
   /** Otherwise the checkpoint can be of a pass that came after the segments were copied. */
@@ -180,6 +185,22 @@ public record CopyLimits(
   /** Whether the indexes of a segment can be of another pass than the logs that they describe. */
   public boolean mayBeReplaced(Replica replica, long baseOffset) throws IOException {
     return baseOffset < replacedBelow || hasCompactedEnd(replica);
+  }
+
+  /**
+   * Whether a file is the offset index or the time index of a last segment that has rolled during
+   * the copy, so that the cleaner can have replaced it. A running broker trims these two files only
+   * when it rolls ({@code LogSegment.onBecomeInactiveSegment}).
+   */
+  public boolean hasRolledDuringCopy(Replica replica, Path index) throws IOException {
+    Segment last = replica.segments().get(replica.segments().size() - 1);
+    Path times = SegmentPath.of(last, LogFileName.Kind.TIME_INDEX);
+    return !equals(NONE)
+        && (index.equals(times)
+            || index.equals(SegmentPath.of(last, LogFileName.Kind.OFFSET_INDEX)))
+        && (last.index().filter(entries -> entries.preallocatedCount() == 0).isPresent()
+            || lastTimeEntry(replica, last).isPresent()
+            || isLastSegmentCompacted(replica, 0));
   }
 
   /** Whether the log was being written, and its last segment is compacted. */
