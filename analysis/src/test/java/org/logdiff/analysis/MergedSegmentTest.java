@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
@@ -26,10 +28,13 @@ class MergedSegmentTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aTombstoneBetweenTwoSegmentsIsDoubtedOnlyIfTheBrokerMayHaveRun(boolean mayHaveRun) {
+  void aTombstoneBetweenTwoSegmentsIsOnlyProbablyMissedIfTheBrokerMayHaveRun(boolean mayHaveRun) {
     PartitionReport report = compare(SKIPPED_TOMBSTONE, 4, mayHaveRun);
     assertEquals(List.of("lost-tombstone on kafka3 at 3"), ComparedHistory.findings(report));
-    assertEquals(mayHaveRun, isDoubted(report.findings().get(0)));
+    assertEquals(Verdict.INCONSISTENT, report.verdict());
+    assertEquals(
+        mayHaveRun ? FindingCertainty.PROBABLE : FindingCertainty.PROVEN,
+        report.findings().get(0).certainty());
   }
 
   @Test
@@ -42,12 +47,12 @@ class MergedSegmentTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aLossWithinASegmentIsDoubtedOnlyIfTheCleanerHasPassedTheCopy(boolean hasPassed) {
+  void noPassOfTheCleanerExplainsALossWithinOneSegment(boolean hasPassed) {
     String history =
         "k=1 x=1 | kill 3 | k=- | roll | b=1 | clean 1 | back 3 from 1 | roll | c=1 | d=1";
     PartitionReport report = compare(history, hasPassed ? 6 : 3, true);
     assertEquals(List.of("lost-tombstone on kafka3 at 2"), ComparedHistory.findings(report));
-    assertEquals(hasPassed, isDoubted(report.findings().get(0)));
+    assertEquals(FindingCertainty.PROVEN, report.findings().get(0).certainty());
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package org.logdiff.analysis;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -354,7 +355,8 @@ class OutagesTest {
               new RealLife(History.history(history), SEED)
                   .write(directory.path(), Knowledge.NO_METADATA),
               new OperatorStatement(
-                  wereElectionsClean, Optional.of(Stream.of(away).map(Outage::new).toList())))
+                  wereElectionsClean, Optional.of(Stream.of(away).map(Outage::new).toList())),
+              assertDoesNotThrow(() -> GivenConfig.of(WrittenCase.DEFAULT_MAP)))
           .partitions()
           .get(0);
     } catch (IOException e) {

@@ -109,12 +109,12 @@ class RealLivesTest {
   @ParameterizedTest
   @Tag(Effort.SLOW)
   @CsvSource({
-    "METADATA, 17",
-    "NO_METADATA, 50",
-    "STATEMENTS, 24",
-    "LITERAL_ANSWERS, 23",
-    "BROKER_LOGS, 15",
-    "LOGS_WITH_HOLES, 34"
+    "METADATA, 15",
+    "NO_METADATA, 49",
+    "STATEMENTS, 25",
+    "LITERAL_ANSWERS, 24",
+    "BROKER_LOGS, 11",
+    "LOGS_WITH_HOLES, 32"
   })
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
     Tally tally = tallies.get(knowledge);

@@ -31,7 +31,8 @@ import org.logdiff.analysis.report.ComparisonReport;
  * </ul>
  */
 final class WrittenCase {
-  private static final List<String> DEFAULT_MAP =
+  /** The settings that rule out KAFKA-21410 in a short log. */
+  static final List<String> DEFAULT_MAP =
       List.of(
           "log.cleaner.dedupe.buffer.size=134217728",
           "log.cleaner.threads=1",
