@@ -1,5 +1,6 @@
 package org.logdiff.format.index;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.damage.Damages;
@@ -26,6 +27,13 @@ record EntrySlots(int used, int preallocated) {
       used--;
     }
     return new EntrySlots(used, slots - used);
+  }
+
+  /** The entries in use as big-endian words. A comparison asks for every entry several times. */
+  int[] words(byte[] bytes, int entrySizeBytes) {
+    int[] words = new int[used * (entrySizeBytes / Integer.BYTES)];
+    ByteBuffer.wrap(bytes).asIntBuffer().get(words);
+    return words;
   }
 
   /** Kafka sizes index files in whole entries; what is left over is the torn rest of one. */

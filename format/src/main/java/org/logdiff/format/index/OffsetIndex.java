@@ -61,11 +61,13 @@ public final class OffsetIndex {
 
   private final byte[] bytes;
   private final EntrySlots slots;
+  private final int[] words;
   private final StoredEntries<OffsetIndexEntry> entries;
 
   private OffsetIndex(byte[] bytes) {
     this.bytes = bytes;
     this.slots = EntrySlots.of(bytes, ENTRY_SIZE_BYTES);
+    this.words = slots.words(bytes, ENTRY_SIZE_BYTES);
     this.entries = new StoredEntries<>(EntryFormat.OFFSET, bytes, slots.used());
   }
 
@@ -115,6 +117,16 @@ public final class OffsetIndex {
     return entries.get(i);
   }
 
+  /** A field of {@link #entry}, without an object. */
+  public int relativeOffset(int i) {
+    return words[2 * i];
+  }
+
+  /** Likewise. */
+  public int position(int i) {
+    return words[2 * i + 1];
+  }
+
   /**
    * The fields of an entry with their bytes.
    *
@@ -151,21 +163,17 @@ public final class OffsetIndex {
   }
 
   private void check(Damages damages) {
-    OffsetIndexEntry last = null;
     for (int i = 0; i < entryCount(); i++) {
-      OffsetIndexEntry entry = entry(i);
       long at = (long) i * ENTRY_SIZE_BYTES;
       long relativeOffsetAt = at + RELATIVE_OFFSET_POSITION;
       long positionAt = at + POSITION_POSITION;
       checkField(
           "relativeOffset",
           relativeOffsetAt,
-          entry.relativeOffset(),
-          last == null ? -1 : last.relativeOffset(),
+          relativeOffset(i),
+          i == 0 ? -1 : relativeOffset(i - 1),
           damages);
-      checkField(
-          "position", positionAt, entry.position(), last == null ? -1 : last.position(), damages);
-      last = entry;
+      checkField("position", positionAt, position(i), i == 0 ? -1 : position(i - 1), damages);
     }
   }
 

@@ -46,12 +46,14 @@ public final class TimeIndex {
 
   private final byte[] bytes;
   private final EntrySlots slots;
+  private final int[] words;
   private final StoredEntries<TimeIndexEntry> entries;
 
   private TimeIndex(byte[] bytes) {
     this.bytes = bytes;
     EntrySlots byZeros = EntrySlots.of(bytes, ENTRY_SIZE_BYTES);
     this.slots = bytes.length == ENTRY_SIZE_BYTES ? new EntrySlots(1, 0) : byZeros;
+    this.words = slots.words(bytes, ENTRY_SIZE_BYTES);
     this.entries = new StoredEntries<>(EntryFormat.TIME, bytes, slots.used());
   }
 
@@ -120,6 +122,16 @@ public final class TimeIndex {
     return entries.get(i);
   }
 
+  /** A field of {@link #entry}, without an object. */
+  public long timestamp(int i) {
+    return (long) words[3 * i] << Integer.SIZE | Integer.toUnsignedLong(words[3 * i + 1]);
+  }
+
+  /** Likewise. */
+  public int relativeOffset(int i) {
+    return words[3 * i + 2];
+  }
+
   /**
    * The fields of an entry with their bytes.
    *
@@ -144,13 +156,12 @@ public final class TimeIndex {
     long lastTimestamp = -1;
     int lastRelativeOffset = 0;
     for (int i = 0; i < entryCount(); i++) {
-      TimeIndexEntry entry = entry(i);
       long at = (long) i * ENTRY_SIZE_BYTES;
-      checkTimestamp(at + TIMESTAMP_POSITION, entry.timestamp(), lastTimestamp, damages);
+      checkTimestamp(at + TIMESTAMP_POSITION, timestamp(i), lastTimestamp, damages);
       checkRelativeOffset(
-          at + RELATIVE_OFFSET_POSITION, entry.relativeOffset(), lastRelativeOffset, damages);
-      lastTimestamp = entry.timestamp();
-      lastRelativeOffset = entry.relativeOffset();
+          at + RELATIVE_OFFSET_POSITION, relativeOffset(i), lastRelativeOffset, damages);
+      lastTimestamp = timestamp(i);
+      lastRelativeOffset = relativeOffset(i);
     }
   }
 

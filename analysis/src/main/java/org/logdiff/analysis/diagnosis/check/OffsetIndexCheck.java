@@ -84,8 +84,8 @@ final class OffsetIndexCheck implements IndexCheck {
           IntStream.of(entries)
               .boxed()
               // A fetch that begins at position 0, as a zeroed entry says, misses nothing.
-              .filter(number -> index.entry(number).position() != 0)
-              .sorted(Comparator.comparingInt(number -> index.entry(number).position()))
+              .filter(number -> index.position(number) != 0)
+              .sorted(Comparator.comparingInt(number -> index.position(number)))
               .mapToInt(Integer::intValue)
               .toArray();
     }
@@ -112,7 +112,7 @@ final class OffsetIndexCheck implements IndexCheck {
 
   /** Of the segment's entries by ascending position; {@code MAX_VALUE} after the last. */
   long positionOf(int entry) {
-    return entry < entries.length ? index.entry(entries[entry]).position() : Long.MAX_VALUE;
+    return entry < entries.length ? index.position(entries[entry]) : Long.MAX_VALUE;
   }
 
   @Override
@@ -132,8 +132,8 @@ final class OffsetIndexCheck implements IndexCheck {
       next++;
     }
     isAfterDamage = false;
-    if (next < entries.length && index.entry(entries[next]).position() == position) {
-      if (index.entry(entries[next]).offset(baseOffset) < batchOffset) {
+    if (next < entries.length && index.position(entries[next]) == position) {
+      if (baseOffset + index.relativeOffset(entries[next]) < batchOffset) {
         wrong("the batch there begins at " + batchOffset + ", above the entry's offset");
       } else {
         stale.rightEntry();
@@ -143,7 +143,7 @@ final class OffsetIndexCheck implements IndexCheck {
   }
 
   private boolean isBelow(long position) {
-    return next < entries.length && index.entry(entries[next]).position() < position;
+    return next < entries.length && index.position(entries[next]) < position;
   }
 
   private void skipTo(long position) {
@@ -160,7 +160,7 @@ final class OffsetIndexCheck implements IndexCheck {
   /** What lies behind the log's end is told of the log if offset and position both do. */
   void endBefore(long nextOffset) {
     for (; next < entries.length && !isAfterDamage; next++) {
-      boolean isBeyond = index.entry(entries[next]).offset(baseOffset) >= nextOffset;
+      boolean isBeyond = baseOffset + index.relativeOffset(entries[next]) >= nextOffset;
       if (!isBeyond || isActive && isCleanlyStopped) {
         wrong("the log ends before that position");
       }

@@ -106,15 +106,15 @@ final class TimeIndexCheck implements IndexCheck {
   void reach(long batchOffset, long lastOffset, long timestamp) {
     while (index != null
         && next < index.entryCount()
-        && index.entry(next).offset(baseOffset) < batchOffset) {
+        && baseOffset + index.relativeOffset(next) < batchOffset) {
       wrong("no batch holds that offset");
       next++;
     }
     largest = Math.max(largest, timestamp);
     while (index != null
         && next < index.entryCount()
-        && index.entry(next).offset(baseOffset) <= lastOffset) {
-      if (index.entry(next).timestamp() != largest) {
+        && baseOffset + index.relativeOffset(next) <= lastOffset) {
+      if (index.timestamp(next) != largest) {
         wrong("the largest timestamp up to there is " + largest);
       } else {
         stale.rightEntry();
@@ -131,7 +131,7 @@ final class TimeIndexCheck implements IndexCheck {
   /** Of the segment's entries; {@code MAX_VALUE} after the last. */
   long offsetOf(int entry) {
     return index != null && entry < index.entryCount()
-        ? index.entry(entry).offset(baseOffset)
+        ? baseOffset + index.relativeOffset(entry)
         : Long.MAX_VALUE;
   }
 
@@ -158,7 +158,7 @@ final class TimeIndexCheck implements IndexCheck {
       return;
     }
     // A broker that opens the file takes its last slot for the largest timestamp of the segment.
-    long last = next == 0 || endsInZeros ? -1 : index.entry(next - 1).timestamp();
+    long last = next == 0 || endsInZeros ? -1 : index.timestamp(next - 1);
     if (!isActive && largest > last && largest > 0) {
       next = Math.max(0, next - 1);
       wrong(
