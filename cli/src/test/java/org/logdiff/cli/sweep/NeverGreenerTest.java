@@ -33,6 +33,9 @@ class NeverGreenerTest {
   private static final Set<String> OF_INDEXES =
       Set.of("offset-index-wrong-entry", "time-index-wrong-entry", "damaged-index");
 
+  /** These explain why an index does not fit its log. */
+  private static final Set<String> OF_LOGS = Set.of("damaged-batch", "torn-tail");
+
   @TempDir Path folder;
 
   private record Answer(int status, Set<String> findings) {}
@@ -61,7 +64,7 @@ class NeverGreenerTest {
       Answer compared = answer("compare", copy);
       alarms += checked.status() == 0 ? 0 : 1;
       if ((compared.status() == 0 && checked.status() != 0)
-          || (!compared.findings().contains("damaged-batch")
+          || (Collections.disjoint(compared.findings(), OF_LOGS)
               && checked.findings().stream()
                   .anyMatch(id -> OF_INDEXES.contains(id) && !compared.findings().contains(id)))) {
         greener.add(mishap + (isOnAll ? " on all: " : ": ") + checked + ", but " + compared);

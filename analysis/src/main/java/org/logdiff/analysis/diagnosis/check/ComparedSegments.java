@@ -3,12 +3,12 @@ package org.logdiff.analysis.diagnosis.check;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
 import org.logdiff.analysis.diagnosis.check.core.CheckContext;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
@@ -17,7 +17,6 @@ import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.walk.SpareThreads;
 import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -79,12 +78,7 @@ public final class ComparedSegments {
       ReplicaFindings found =
           new ReplicaFindings(
               CheckContext.of(replica, partition, topicId, Set.of()), copy::revised);
-      Set<Path> damaged =
-          others.stream()
-              .filter(finding -> finding.kind() == FindingKind.DAMAGED_BATCH)
-              .flatMap(finding -> finding.exhibits().stream().limit(1))
-              .map(Exhibit::file)
-              .collect(Collectors.toSet());
+      Set<Path> damaged = damagedLogsOf(replica, others);
       for (Segment segment : each.suspects) {
         if (!damaged.contains(segment.log().path())) {
           readAgain(segment, found, notes);
@@ -94,6 +88,22 @@ public final class ComparedSegments {
       notes.addAll(copy.notesOn(0));
     }
     return all;
+  }
+
+  /** The logs that are damaged or cut. */
+  private static Set<Path> damagedLogsOf(Replica replica, List<Finding> findings) {
+    Set<Path> logs = new HashSet<>();
+    for (Finding finding : findings) {
+      if (!replica.name().equals(finding.replica())) {
+        continue;
+      }
+      if (finding.kind() == FindingKind.DAMAGED_BATCH) {
+        finding.exhibits().forEach(exhibit -> logs.add(exhibit.file()));
+      } else if (finding.kind() == FindingKind.TORN_TAIL) {
+        logs.add(replica.segments().get(replica.segments().size() - 1).log().path());
+      }
+    }
+    return logs;
   }
 
   private static void readAgain(Segment segment, ReplicaFindings into, List<NotExamined> notes)

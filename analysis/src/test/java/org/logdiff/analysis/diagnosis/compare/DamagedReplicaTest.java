@@ -197,10 +197,16 @@ class DamagedReplicaTest {
       byte[] flipped = whole.clone();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
       Files.write(index, flipped);
-      assertEquals(List.of(), partition().findings(), "bit " + bit);
+      assertEquals(List.of(), besideIndexes(), "bit " + bit);
     }
     Files.writeString(index, "garbage, and much of it".repeat(9), StandardCharsets.US_ASCII);
-    assertEquals(List.of(), partition().findings());
+    assertEquals(List.of(), besideIndexes());
+  }
+
+  private List<Finding> besideIndexes() throws IOException {
+    return partition().findings().stream()
+        .filter(each -> !each.kind().id().matches("damaged-index|(offset|time)-index-wrong-entry"))
+        .toList();
   }
 
   private Finding onlyFinding(String id) throws IOException {

@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -84,9 +85,10 @@ public final class ComparedIndexCheck {
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
       gapIn(r, replica).ifPresent(notes::add);
+      boolean isDamaged = hasDamagedIndex(replica, earlier);
       if (!replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES)
           || wasChanging(replica, earlier)
-          || (!events.hasAborts() && replica.abortedTransactions().isEmpty())) {
+          || (!events.hasAborts() && replica.abortedTransactions().isEmpty() && !isDamaged)) {
         continue;
       }
       CheckContext context = CheckContext.of(replica, partition, topicId, Set.of());
@@ -96,7 +98,7 @@ public final class ComparedIndexCheck {
         notes.add(NOT_COPIED);
         break;
       }
-      if (!found.listed().isEmpty()) {
+      if (!found.listed().isEmpty() || isDamaged) {
         found = withOtherFiles(r, ranges.get(r), replica);
       }
       all.addAll(found.listed());
@@ -111,6 +113,16 @@ public final class ComparedIndexCheck {
       }
     }
     return all;
+  }
+
+  /** The note about a small file that cannot be decoded has the file's name as its subject. */
+  private static boolean hasDamagedIndex(Replica replica, List<NotExamined> notes) {
+    return replica.fetched().isEmpty()
+        && notes.stream()
+            .filter(note -> replica.name().equals(note.replica()) && !note.leavesVerdictOpen())
+            .anyMatch(
+                note ->
+                    LogFileName.parse(note.what()).kind() == LogFileName.Kind.TRANSACTION_INDEX);
   }
 
   private static boolean wasChanging(Replica replica, List<NotExamined> notes) {
