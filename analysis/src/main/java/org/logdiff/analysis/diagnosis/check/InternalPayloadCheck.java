@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.check;
 
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
+import org.logdiff.analysis.diagnosis.check.core.RecordCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.check;
 
+import org.logdiff.analysis.diagnosis.check.core.RecordCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
 import org.logdiff.analysis.diagnosis.check.core.WalkedLog;

@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import org.logdiff.analysis.diagnosis.check.core.CheckContext;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
+import org.logdiff.analysis.diagnosis.check.core.ReplicaWalk;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaOpener;

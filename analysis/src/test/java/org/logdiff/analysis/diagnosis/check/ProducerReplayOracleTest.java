@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.analysis.diagnosis.check.core.ReplicaWalk;
 import org.logdiff.analysis.diagnosis.transaction.ProducerState;
 import org.logdiff.analysis.evidence.replica.LogDir;
 import org.logdiff.analysis.evidence.replica.Replica;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.logdiff.analysis.diagnosis.check.IndexedBatches;
+import org.logdiff.analysis.diagnosis.check.core.IndexedBatches;
 import org.logdiff.analysis.diagnosis.transaction.EventTable;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvents;
 import org.logdiff.analysis.evidence.replica.Replica;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.logdiff.analysis.diagnosis.check.ComparedSegments;
+import org.logdiff.analysis.diagnosis.check.core.ComparedSegments;
 import org.logdiff.analysis.diagnosis.transaction.EventTable;
 import org.logdiff.analysis.diagnosis.transaction.EventsByProducer;
 import org.logdiff.analysis.evidence.replica.Replica;

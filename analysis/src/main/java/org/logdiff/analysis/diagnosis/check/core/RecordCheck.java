@@ -1,11 +1,9 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
-import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
-import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
 import org.logdiff.format.batch.RecordCursor;
 
 /** A check that wants each record too. Few do, and a log has many records. */
-interface RecordCheck extends ReplicaCheck {
+public interface RecordCheck extends ReplicaCheck {
   /** A record of the batch told last; the cursor stands on it during the call only. */
   void record(WalkedBatch batch, RecordCursor record);
 

@@ -1,14 +1,7 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
-import org.logdiff.analysis.diagnosis.check.core.IndexCheck;
-import org.logdiff.analysis.diagnosis.check.core.OrdinaryBatches;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
-import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
-import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
-import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
@@ -29,7 +22,7 @@ import org.logdiff.format.layout.LogFileName;
  * <p>Source: {@code TimeIndex}, {@code LogSegment.append}, {@code
  * LogSegment.onBecomeInactiveSegment}, {@code DumpLogSegments.dumpTimeIndex}, Kafka 4.4.0.
  */
-final class TimeIndexCheck implements IndexCheck {
+public final class TimeIndexCheck implements IndexCheck {
   private static final SegmentIndex.Kind<TimeIndex> KIND =
       new SegmentIndex.Kind<>(
           LogFileName.Kind.TIME_INDEX,
@@ -53,7 +46,7 @@ final class TimeIndexCheck implements IndexCheck {
   private boolean isTold;
   private StaleEntries stale;
 
-  TimeIndexCheck(ReplicaFindings findings) {
+  public TimeIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
     this.replica = findings.context().replica();
     this.isCleanlyStopped = replica.copy().wasStoppedCleanly();

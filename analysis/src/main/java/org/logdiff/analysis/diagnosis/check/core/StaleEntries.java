@@ -1,7 +1,5 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
-import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.evidence.replica.Replica;
 
 /**

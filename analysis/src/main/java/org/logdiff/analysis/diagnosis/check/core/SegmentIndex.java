@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,8 +6,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import org.logdiff.analysis.diagnosis.check.core.CheckContext;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.SegmentPath;
 import org.logdiff.format.Decoded;

@@ -1,9 +1,7 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.logdiff.analysis.diagnosis.check.core.CheckContext;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 
 /**
  * The checks of one segment's offset index and time index, during the first pass of a comparison.

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.util.Arrays;
 import java.util.function.IntFunction;

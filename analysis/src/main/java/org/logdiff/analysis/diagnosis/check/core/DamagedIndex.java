@@ -1,9 +1,7 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.privacy.Shown;

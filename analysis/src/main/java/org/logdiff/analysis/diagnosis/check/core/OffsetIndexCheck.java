@@ -1,16 +1,9 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
-import org.logdiff.analysis.diagnosis.check.core.IndexCheck;
-import org.logdiff.analysis.diagnosis.check.core.OrdinaryBatches;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
-import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
-import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
-import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
 import org.logdiff.analysis.evidence.replica.AtStart;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
@@ -34,7 +27,7 @@ import org.logdiff.format.layout.LogFileName;
  * <p>Source: {@code OffsetIndex.lookup}, {@code LogSegment.append}, {@code
  * DumpLogSegments.dumpIndex}, Kafka 4.4.0.
  */
-final class OffsetIndexCheck implements IndexCheck {
+public final class OffsetIndexCheck implements IndexCheck {
   private static final SegmentIndex.Kind<OffsetIndex> KIND =
       new SegmentIndex.Kind<>(
           LogFileName.Kind.OFFSET_INDEX,
@@ -63,7 +56,7 @@ final class OffsetIndexCheck implements IndexCheck {
 
   private StaleEntries stale;
 
-  OffsetIndexCheck(ReplicaFindings findings) {
+  public OffsetIndexCheck(ReplicaFindings findings) {
     this.findings = findings;
     this.replica = findings.context().replica();
     this.isCleanlyStopped = replica.copy().wasStoppedCleanly();

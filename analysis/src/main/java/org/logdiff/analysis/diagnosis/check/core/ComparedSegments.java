@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
-import org.logdiff.analysis.diagnosis.check.core.CheckContext;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.Unreadable;

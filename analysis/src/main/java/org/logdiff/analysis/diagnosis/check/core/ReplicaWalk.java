@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.check;
+package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,12 +7,6 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.SegmentTraces;
-import org.logdiff.analysis.diagnosis.check.core.BatchCheck;
-import org.logdiff.analysis.diagnosis.check.core.OrdinaryBatches;
-import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
-import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
-import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
-import org.logdiff.analysis.diagnosis.check.core.WalkedSpan;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvents;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -27,7 +21,7 @@ import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.batch.VerifiedAhead;
 
 /** Reads a replica's log once, from its first segment to its end, for any number of checks. */
-final class ReplicaWalk {
+public final class ReplicaWalk {
   private final Replica replica;
   private final List<Entry> missing = new ArrayList<>();
   private final boolean decodesRecords;
@@ -48,7 +42,7 @@ final class ReplicaWalk {
    *     not, only headers and control records are read
    * @param spare threads that may verify batches ahead
    */
-  ReplicaWalk(
+  public ReplicaWalk(
       Replica replica, List<ReplicaCheck> checks, boolean decodesRecords, SpareThreads spare) {
     this.replica = replica;
     this.checks = checks;
@@ -86,7 +80,7 @@ final class ReplicaWalk {
    * @param progress told bytes as they are done
    * @throws IOException if the medium fails or a file shrinks
    */
-  void tell(LongConsumer progress) throws IOException {
+  public void tell(LongConsumer progress) throws IOException {
     for (int s = 0; s < replica.segments().size(); s++) {
       for (ReplicaCheck check : checks) {
         check.segment(s);
@@ -118,12 +112,12 @@ final class ReplicaWalk {
   }
 
   /** The segments that are gone with the marker of a transaction, once the log was walked. */
-  List<Entry> missingSegments() {
+  public List<Entry> missingSegments() {
     return missing;
   }
 
   /** What the log has shown, once it was walked. */
-  WalkedLog log() {
+  public WalkedLog log() {
     return producers;
   }
 
