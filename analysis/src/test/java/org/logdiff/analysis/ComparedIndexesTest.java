@@ -78,7 +78,12 @@ class ComparedIndexesTest {
           compare(random.nextBoolean() ? WHOLE : 5000 + random.nextInt(50_000));
       assertEquals(checked, ofIndexes(compared.findings()), "mishap " + i);
       if (checked.stream().anyMatch(each -> each.contains("WRONG_ENTRY"))) {
-        assertEquals(Verdict.INCONSISTENT, compared.verdict(), "mishap " + i);
+        boolean isOfOffsets =
+            checked.stream().anyMatch(each -> each.contains("OFFSET_INDEX_WRONG_ENTRY"));
+        assertEquals(
+            isOfOffsets ? Verdict.INCONSISTENT : Verdict.UNDETERMINED,
+            compared.verdict(),
+            "mishap " + i);
         faults++;
       }
       Files.write(index, intact);
@@ -91,7 +96,7 @@ class ComparedIndexesTest {
     writeLongLogs(new Random(3));
     Path index = folder.resolve("kafka2/foo-0/00000000000000000000.timeindex");
     Files.write(index, new byte[120], StandardOpenOption.APPEND);
-    assertEquals(Verdict.INCONSISTENT, compare(WHOLE).verdict());
+    assertEquals(Verdict.UNDETERMINED, compare(WHOLE).verdict());
     try (UnifiedLog sound = open("kafka1");
         UnifiedLog misled = open("kafka2")) {
       assertNotEquals(offsetAt(sound, TIME_MS + 500), offsetAt(misled, TIME_MS + 500));

@@ -231,7 +231,10 @@ public record KindTable(
           DAMAGED_TRANSACTION_INDEX,
           DAMAGED_LEADER_EPOCH_CHECKPOINT ->
           new KindTable(
-              Verdict.INCONSISTENT,
+              // The replicas serve the same records, and the files do not show anybody's lookups.
+              kind == FindingKind.TIME_INDEX_WRONG_ENTRY
+                  ? Verdict.UNDETERMINED
+                  : Verdict.INCONSISTENT,
               KindMeaning.BROKEN_FILES,
               Lack.NONE,
               Divergence.NONE,
