@@ -37,7 +37,7 @@ import org.logdiff.analysis.report.OffsetRange;
  * <p><b>Ruled out</b> if a file shows that the tombstone was not transactional, if the gaps are too
  * few for the tombstones of all such keys, or by {@link TombstoneSkipping}. If it needs a smaller
  * offset map than Kafka's default, it is only possible, and is listed only if a holder has stayed
- * in the ISR.
+ * in the ISR and no missed ABORT marker fits.
  *
  * <p>The example stages the same files with an outage that the metadata log does not record.
  *
@@ -168,9 +168,18 @@ public final class SkippedTombstone implements CauseAcrossKeys {
 
   @Override
   public List<PossibleCauses> revise(int key, List<PossibleCauses> some, CauseSearch search) {
-    return areGapsTooFew
-        ? some.stream().map(each -> isOnlySkipped(each) ? without(each) : each).toList()
-        : some;
+    return some.stream()
+        .map(
+            each ->
+                (areGapsTooFew && isOnlySkipped(each)) || isFarFetched(each) ? without(each) : each)
+        .toList();
+  }
+
+  /** A setting that no file shows is not supposed where a missed ABORT explains the difference. */
+  private static boolean isFarFetched(PossibleCauses each) {
+    return each.has(MissedAbort.Event.class)
+        && each.causes().stream()
+            .anyMatch(cause -> cause.event() instanceof Event event && event.needsSmallerMap());
   }
 
   private static PossibleCauses without(PossibleCauses each) {
