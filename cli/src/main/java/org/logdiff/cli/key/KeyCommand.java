@@ -69,6 +69,7 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:The replicas were searched, whatever they hold.",
+      "1:A deleted key will come back when its tombstone expires.",
       "2:Something that was asked for could not be done.",
       "3:Some records could not be read, so the history may be incomplete."
     },

@@ -74,7 +74,8 @@ final class FindingsOfKind implements CauseParagraph {
   public Urgency urgency() {
     if (first.severity() == Severity.ERROR) {
       KindMeaning meaning = KindMeaning.of(first);
-      return meaning == KindMeaning.CONTRADICTION || meaning == KindMeaning.UNSAFE_TO_START
+      return (meaning == KindMeaning.CONTRADICTION && first.kind() != FindingKind.DISPUTED_VALUE)
+              || meaning == KindMeaning.UNSAFE_TO_START
           ? Urgency.START_DESTROYS_DATA
           : Urgency.OTHER_ERROR;
     }
@@ -140,10 +141,7 @@ final class FindingsOfKind implements CauseParagraph {
           case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";
           case METADATA_IS_LOST -> "The cluster's metadata would be lost.";
           case NO_QUORUM_LEADER -> "The controllers cannot elect a leader.";
-          case RECORDS_ARE_MISSING ->
-              "Records are missing on "
-                  + Words.and(replicas.isEmpty() ? List.of("a replica") : replicas)
-                  + ".";
+          case RECORDS_ARE_MISSING -> recordsAreMissing();
           case ELECTION_DELETES_BEGINNING ->
               "Electing "
                   + who
@@ -172,6 +170,16 @@ final class FindingsOfKind implements CauseParagraph {
           case SEGMENTS_ARE_MISSING -> SEGMENTS_ARE_MISSING;
           case NONE -> null;
         });
+  }
+
+  /** The headline names a broker only if a finding proves that it is at fault. */
+  private String recordsAreMissing() {
+    List<String> proven =
+        PlacedFinding.replicas(
+            findings.stream().filter(each -> PlacedFinding.areProven(List.of(each))).toList());
+    return proven.isEmpty()
+        ? "Some replicas lack records that others have."
+        : "Records are missing on " + Words.and(proven) + ".";
   }
 
   @Override
