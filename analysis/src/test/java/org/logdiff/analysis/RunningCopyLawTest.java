@@ -21,6 +21,7 @@ class RunningCopyLawTest {
         .forEach(campaign::judgeHealthy);
     LongStream.of(221_041, 221_051, 221_055, 221_078, 221_109, 221_121)
         .forEach(campaign::judgeHealthy);
+    campaign.counts.clear(); // the seeds above are chosen for their torn copies
     LongStream.range(0, Effort.of(40, 400)).forEach(campaign::judgeHealthy);
 
     assertEquals(List.of(), campaign.violations);

@@ -141,11 +141,11 @@ class OtherClusterTest {
 
   @Test
   void aReplicaThatTheMetadataLogProvesStaleIsNamedBesideTheGreenVerdict() throws IOException {
-    Sample sample = Samples.named("lost-tombstone").copyTo(folder.resolve("copy"));
-    Path meta = sample.broker("kafka2").resolve("meta.properties");
-    Files.writeString(meta, Files.readString(meta).replace("node.id=2", "node.id=9"));
+    Sample sample = Samples.named("healthy").copyTo(folder.resolve("copy"));
+    Path meta = sample.broker("kafka3").resolve("meta.properties");
+    Files.writeString(meta, Files.readString(meta).replace("node.id=3", "node.id=9"));
     Object[] words = {
-      sample.broker("kafka1"), meta.getParent(), sample.broker("kafka3"), "-p", "foo-0"
+      sample.broker("kafka1"), sample.broker("kafka2"), meta.getParent(), "-p", "foo-0"
     };
 
     assertHas(

@@ -187,24 +187,13 @@ class RunningBrokersTest {
   @ParameterizedTest
   @CsvSource({
     "tv0, log index, truncated between two batches, 'If the fault is confirmed, rebuild'",
-    "tv2, log index, truncated between two batches, 'If the fault is confirmed, rebuild'",
-    "tv0, log index timeindex txnindex, as after the loss of a segment, which keys should exist",
-    "tv2, log index timeindex txnindex, as after the loss of a segment, which keys should exist"
+    "tv2, log index, truncated between two batches, 'If the fault is confirmed, rebuild'"
   })
   void theComparisonDoubtsAFaultThatAReplacedSegmentExplains(
       String protocol, String oldSuffixes, String fault, String repair) throws IOException {
-    Path stages =
-        Samples.named("cleaned-between-captures-" + protocol).directory().resolve("stages");
-    Path copy = withoutMetadataLog(stages.resolve("second-pass-after/kafka2"));
-    Files.delete(copy.resolve(".kafka_cleanshutdown"));
-    shift(copy.resolve(CHECKPOINT), -60);
-    for (String suffix : oldSuffixes.split(" ", -1)) {
-      String file = "foo-0/00000000000000000000." + suffix;
-      Files.write(
-          copy.resolve(file),
-          Files.readAllBytes(stages.resolve("second-pass-before/kafka2").resolve(file)));
-    }
-    Path other = withoutMetadataLog(stages.resolveSibling("kafka1"));
+    List<Path> copies = withOldFirstSegment(protocol, oldSuffixes);
+    Path other = copies.get(0);
+    Path copy = copies.get(1);
 
     String ofRunning =
         run("compare", other, copy, "-p", "foo-0", "--brokers-were", "running").text();
@@ -216,6 +205,36 @@ class RunningBrokersTest {
     String ofCrashed = run("compare", other, copy, "-p", "foo-0", "--brokers-were", "down").text();
     assertTrue(ofCrashed.contains(fault), ofCrashed);
     assertFalse(ofCrashed.contains("unless the log changed"), ofCrashed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tv0", "tv2"})
+  void aReplacedSegmentWithoutASignGetsOnlyAProbableErrorAndAQuestion(String protocol)
+      throws IOException {
+    List<Path> copies = withOldFirstSegment(protocol, "log index timeindex txnindex");
+
+    run("compare", copies.get(0), copies.get(1), "-p", "foo-0", "--brokers-were", "running")
+        .assertIs(
+            1,
+            "probably, broker 2 lacks",
+            "either the copy is incomplete",
+            "which keys should exist");
+  }
+
+  /** A whole copy, and one with some files of its first segment from before a pass. */
+  private List<Path> withOldFirstSegment(String protocol, String oldSuffixes) throws IOException {
+    Path stages =
+        Samples.named("cleaned-between-captures-" + protocol).directory().resolve("stages");
+    Path copy = withoutMetadataLog(stages.resolve("second-pass-after/kafka2"));
+    Files.delete(copy.resolve(".kafka_cleanshutdown"));
+    shift(copy.resolve(CHECKPOINT), -60);
+    for (String suffix : oldSuffixes.split(" ", -1)) {
+      String file = "foo-0/00000000000000000000." + suffix;
+      Files.write(
+          copy.resolve(file),
+          Files.readAllBytes(stages.resolve("second-pass-before/kafka2").resolve(file)));
+    }
+    return List.of(withoutMetadataLog(stages.resolveSibling("kafka1")), copy);
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -529,8 +530,8 @@ class SkippedMarkersTest {
     retainFrom(brokers, "table-0", 6);
     String question = "which transaction lost its marker in table-0";
     assertSays(
-        text("compare", brokers, "-p", "table-0", "--broker-logs", LOGS),
-        "table-0: undetermined",
+        text("compare", brokers, "-p", "table-0", "-v", "--broker-logs", LOGS),
+        "table-0: INCONSISTENT",
         question);
     assertFalse(
         text("compare", SAMPLE.brokers(), "-p", "table-0", "-v", "--broker-logs", LOGS)
@@ -539,10 +540,15 @@ class SkippedMarkersTest {
 
   private static Set<String> fingerprints(List<Path> brokers, Object... options)
       throws IOException {
-    return Set.copyOf(
-        JsonRun.of(words("compare", brokers, options))
-            .at("/partitions/0/findings")
-            .findValuesAsText("fingerprint"));
+    // The sample's topic has no retention, so the tests' own moves of its log start are a finding.
+    Set<String> fingerprints = new HashSet<>();
+    for (JsonNode each :
+        JsonRun.of(words("compare", brokers, options)).at("/partitions/0/findings")) {
+      if (!each.get("id").asText().equals("segment-lost-on-all-replicas")) {
+        fingerprints.add(each.get("fingerprint").asText());
+      }
+    }
+    return fingerprints;
   }
 
   /** Leaves one segment that begins at an offset after the outage. */

@@ -36,7 +36,7 @@ class StatementOptionsTest {
 
   @Test
   void withoutOneNobodyIsBlamedAndTheQuestionIsAsked() throws IOException {
-    JsonNode partition = partition(3);
+    JsonNode partition = partition(1);
     assertEquals("[]", partition.at("/wrong").toString());
     assertEquals("[]", partition.at("/right").toString());
     assertEquals("--away", partition.at("/premises/question/options/0").asText());
@@ -55,7 +55,7 @@ class StatementOptionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"none", "1", "7"})
   void aListThatCannotBeTrueDecidesNothing(String away) throws IOException {
-    JsonNode partition = partition(3, "--away", away);
+    JsonNode partition = partition(1, "--away", away);
     assertEquals("[]", partition.at("/right").toString());
     assertFalse(partition.at("/premises/contradictions").isEmpty());
   }
@@ -71,7 +71,8 @@ class StatementOptionsTest {
         "none,2 | together with a broker"
       })
   void aMistakeIsNamed(String away, String message) {
-    assertTrue(compare(2, "--away", away).err().contains(message));
+    // A wrong name is ignored, and the error that is then found decides the status.
+    assertTrue(compare(away.equals("kafak2") ? 1 : 2, "--away", away).err().contains(message));
   }
 
   @Test

@@ -68,6 +68,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.format.disk.EvidenceView;
@@ -116,6 +117,16 @@ class TransactionSurveyTest {
 
   private SurveyReport survey(WrittenBroker... brokers) throws IOException {
     return survey(TransactionFilter.ALL, brokers);
+  }
+
+  /** The written brokers have no transaction indexes, which alone leaves the verdict open. */
+  private Verdict verdictOfTransactions(WrittenBroker broker) throws IOException {
+    PartitionReport report = compare(broker).partitions().get(0);
+    return VerdictRule.of(
+        report.findings(),
+        report.notExamined().stream()
+            .filter(note -> !note.what().equals("the transaction indexes"))
+            .toList());
   }
 
   private ComparisonReport compare(WrittenBroker broker) throws IOException {
@@ -543,7 +554,7 @@ class TransactionSurveyTest {
             "transaction.version=2",
             abortedWithoutEntries(1).data(1, 11.5).data(1, 60));
     for (Map.Entry<String, WrittenBroker> each : byCause.entrySet()) {
-      assertEquals(Verdict.CONSISTENT, compare(each.getValue()).verdict(), each.getKey());
+      assertEquals(Verdict.CONSISTENT, verdictOfTransactions(each.getValue()), each.getKey());
     }
   }
 
@@ -695,7 +706,7 @@ class TransactionSurveyTest {
       String name = "seed " + seed;
       Outlook outlook = survey(broker).blocked().get(0).worst();
       assertFalse(outlook.isJoined() || outlook.mayBeJoined(), name);
-      assertEquals(Verdict.CONSISTENT, compare(broker).verdict(), name);
+      assertEquals(Verdict.CONSISTENT, verdictOfTransactions(broker), name);
       if (isrSize == 3) {
         assertEquals(List.of(), timeoutsIn(check(broker)), name);
       }
@@ -901,7 +912,7 @@ class TransactionSurveyTest {
     for (Map.Entry<String, WrittenBroker> each : byCause.entrySet()) {
       assertEquals(
           Reason.RUNNING, survey(each.getValue()).blocked().get(0).worst().reason(), each.getKey());
-      assertEquals(Verdict.CONSISTENT, compare(each.getValue()).verdict(), each.getKey());
+      assertEquals(Verdict.CONSISTENT, verdictOfTransactions(each.getValue()), each.getKey());
       assertEquals(List.of(), timeoutsIn(check(each.getValue())), each.getKey());
     }
   }
