@@ -22,9 +22,18 @@ public record NeededStarts(Plan plan) {
   /** Whether a step starts this broker. */
   public boolean include(Broker broker) {
     return plan.actions().stream()
+        .filter(action -> !isRestart(action))
         .flatMap(action -> action.operations().stream())
         .filter(operation -> STARTS.contains(operation.type()))
         .anyMatch(operation -> operation.nodes().brokers().stream().anyMatch(broker::isSame));
+  }
+
+  /**
+   * The broker is not known to be down, so it will start with other files than the given ones. The
+   * step simulates that start after its stop.
+   */
+  private static boolean isRestart(Action action) {
+    return action.type() == FileAction.RESET_CLEANER_CHECKPOINT && action.phase() == Phase.WRITE;
   }
 
   /** Whether some step cannot be done while this broker is down. */
