@@ -160,6 +160,11 @@ final class LogStarts {
         && replica.leaderEpochs().firstStartOffset().orElse(0) < replica.logStartOffset();
   }
 
+  /** Not if logdiff has itself listed the files on their broker. */
+  static boolean mayBeLeftOutOfCopy(Replica replica) {
+    return mayLackFiles(replica) && !replica.copy().wasSeenRunning();
+  }
+
   private boolean isLackNoted(Replica replica) {
     return notes.stream()
         .anyMatch(
@@ -322,7 +327,7 @@ final class LogStarts {
       RetentionOfStart retention,
       Optional<EarlierRetention.Settings> earlier) {
     List<String> doubts = new ArrayList<>();
-    if (mayLackFiles(replica)) {
+    if (mayBeLeftOutOfCopy(replica)) {
       doubts.add(
           "the files are missing on " + replica.name() + " itself, and not only in this copy");
     } else if (!isSeenLast(holder, replica)

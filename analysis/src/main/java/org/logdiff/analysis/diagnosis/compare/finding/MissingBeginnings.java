@@ -133,7 +133,7 @@ public final class MissingBeginnings {
         gap.proof() == Proof.PROVEN
             ? FindingKind.MISSING_BEGINNING
             : FindingKind.POSSIBLY_MISSING_BEGINNING;
-    boolean mayLackFiles = LogStarts.mayLackFiles(replica);
+    boolean mayLackFiles = LogStarts.mayBeLeftOutOfCopy(replica);
     String offsets = Offsets.named(gap.offsets());
     List<Step> steps = new ArrayList<>();
     steps.add(
