@@ -182,6 +182,8 @@ record ComparedReplicas(
   private static boolean isOpenOnlyForElections(PartitionReport partition) {
     List<Finding> others =
         partition.findings().stream()
+            // A wrong time index hides no difference, and the start judges its effect on retention.
+            .filter(each -> each.kind() != FindingKind.TIME_INDEX_WRONG_ENTRY)
             .filter(
                 each ->
                     each.detail().lostEnd() == LostEnd.NONE

@@ -106,7 +106,7 @@ class TrackerHistoriesTest {
   @Test
   void aPowerCutLeavesZerosInClosedIndexes() throws IOException {
     done(new ZeroRange(CLOSED + "index", 0, 112), new ZeroRange(CLOSED + "timeindex", 0, 168));
-    shows("foo-0 damaged-index", "foo-0 damaged-index");
+    shows("foo-0 time-index-wrong-entry", "foo-0 damaged-index", "foo-0 damaged-index");
   }
 
   @Test
