@@ -33,17 +33,18 @@ class PassesTest {
    * The first logs are so large that the start in their plan does not count their records. In the
    * second, the notes do not fit. Up to one pass is the search of {@code RewrittenKeys}, which a
    * log above 256 MiB does not get. {@code FrameworkTopics} reads the first 128 KiB of each replica
-   * twice, which is up to 0.04 passes for the lost commits.
+   * twice, which is up to 0.04 passes for the lost commits. {@code OutlivingValues} takes up to one
+   * more pass if the cleaner has passed a tombstone, and {@code LackedRuns} up to 25 MB.
    */
   @ParameterizedTest
   @CsvSource({
-    "large, 3000, 6000, 64, true, 3.2",
-    "large, 20000, 400, 1, true, 4.25",
-    "broken, 3000, 2000, 64, true, 2.65",
-    "lost-aborts, 3000, 2000, 64, true, 2.54",
-    "lost-commits, 3000, 2000, 64, true, 2.54",
-    "uneven, 3000, 2000, 64, false, 1.3",
-    "changelog, 3000, 2000, 64, false, 1.3"
+    "large, 3000, 6000, 64, true, 4.35",
+    "large, 20000, 400, 1, true, 5.6",
+    "broken, 3000, 2000, 64, true, 3.9",
+    "lost-aborts, 3000, 2000, 64, true, 4.2",
+    "lost-commits, 3000, 2000, 64, true, 3.85",
+    "uneven, 3000, 2000, 64, false, 1.6",
+    "changelog, 3000, 2000, 64, false, 1.55"
   })
   void theLogsAreReadAtMostSoOften(
       String shape,

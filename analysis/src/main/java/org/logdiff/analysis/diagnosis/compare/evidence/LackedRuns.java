@@ -18,13 +18,13 @@ import org.logdiff.analysis.report.OffsetRange;
  * last record of its key. A lost segment leaves such a run, whatever else the replica lacks.
  *
  * <p>The log is searched for a limited number of evenly spaced keys. So among a million keys that
- * differ, a run of less than a thousand values may be overlooked.
+ * differ, a run of less than 3,000 values may be overlooked.
  */
 public final class LackedRuns {
   /** So many consecutive values are rather lost together than deleted together. */
   public static final int LOST_TOGETHER = 3;
 
-  private static final int MOST_SEARCHED_KEYS = 4096;
+  private static final int MOST_SEARCHED_KEYS = 1024;
 
   /** Each run splits the groups of keys, and one is enough to doubt its replica. */
   private static final int MOST_RUNS = 16;
