@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.History;
@@ -25,6 +26,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.Bytes;
 
 /** What counts as a value that outlives its tombstone, and what a copy can only seem to show. */
@@ -87,6 +89,26 @@ class OutlivingValuesTest {
             });
 
     assertEquals(List.of(), report.findings());
+  }
+
+  @Test
+  void aValueBesideItsTombstoneIsAProbableErrorInAFreshCopy() {
+    // The follower's first segment gets the tombstone with the leader's delete horizon.
+    Aftermath after =
+        History.history("k=1 | away 1 | k=- | roll 2 | z | pass 2 | back 1 from 2 | roll | y")
+            .replay();
+
+    PartitionReport report =
+        ComparedHistory.report(
+            after,
+            logDirs -> {
+              writeCheckpoint(logDirs.get(0), 3);
+              asRunning(logDirs.get(0), after);
+            });
+
+    assertEquals(Verdict.INCONSISTENT, report.verdict());
+    assertEquals(FindingKind.VALUE_OUTLIVES_TOMBSTONE, report.findings().get(0).kind());
+    assertEquals(FindingCertainty.PROBABLE, report.findings().get(0).certainty());
   }
 
   @Test

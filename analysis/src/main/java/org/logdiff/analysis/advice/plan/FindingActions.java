@@ -479,7 +479,9 @@ final class FindingActions {
               ? List.of(Note.EXPORT_BEGINNING)
               : List.of(Note.AVOID_ELECTIONS, Note.CONFIRM_LOG_STARTS, Note.EXPORT_BEGINNING);
       case VALUE_OUTLIVES_TOMBSTONE ->
-          finding.mayBeOfIncompleteCopy() ? List.of(COPY_AGAIN) : List.of(RESET_CLEANER_CHECKPOINT);
+          finding.mayBeOfIncompleteCopy()
+              ? List.of(COPY_AGAIN, RESET_CLEANER_CHECKPOINT)
+              : List.of(RESET_CLEANER_CHECKPOINT);
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
       // After a mere kill of all brokers, nothing is lost.
       case LAST_KNOWN_LEADER_ELECTED -> List.of();

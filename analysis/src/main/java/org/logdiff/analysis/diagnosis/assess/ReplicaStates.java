@@ -203,7 +203,9 @@ public final class ReplicaStates {
                   ? null
                   : ReplicaState.DIVERGED_TAIL;
           case NONE ->
-              finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE ? ReplicaState.WRONG : null;
+              finding.kind() != FindingKind.VALUE_OUTLIVES_TOMBSTONE
+                  ? null
+                  : isOnlyProbable(finding) ? ReplicaState.PROBABLY_WRONG : ReplicaState.WRONG;
         };
     if (state != null) {
       of(replica).add(state);

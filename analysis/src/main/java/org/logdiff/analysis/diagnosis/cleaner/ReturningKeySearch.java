@@ -89,7 +89,12 @@ public final class ReturningKeySearch {
     if (listed.size() < ReturningKeys.MOST_LISTED) {
       listed.add(
           new ReturningKey(
-              key.key(), key.offset(), key.writtenMs(), horizonMs, key.isTransactional()));
+              key.key(),
+              key.offset(),
+              key.writtenMs(),
+              horizonMs,
+              key.isTransactional(),
+              key.isBesideValue()));
     }
     if (explainedKey.equals(Optional.of(key.key()))) {
       tombstoneOfExplained = OptionalLong.of(key.offset());

@@ -152,7 +152,9 @@ final class FindingsOfKind implements CauseParagraph {
           case FILES_DISAGREE -> "Some files contradict each other.";
           case DELETED_KEYS_COME_BACK ->
               "Deleted keys "
-                  + (first.assumptions().isEmpty() ? "will" : "may")
+                  + (first.assumptions().isEmpty() && PlacedFinding.areProven(findings)
+                      ? "will"
+                      : "may")
                   + " come back when their tombstones expire.";
           case COMPACTION_HAS_STALLED -> "Compaction has stalled.";
           case COPY_MAY_BE_TORN ->

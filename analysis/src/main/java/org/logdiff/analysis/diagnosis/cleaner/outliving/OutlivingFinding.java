@@ -40,6 +40,7 @@ public final class OutlivingFinding {
   private long lastOffset;
   private boolean areAllTransactional = true;
   private boolean mayBeOfTornCopy = true;
+  private boolean isAnyBesideValue;
 
   /**
    * @param scratch takes the list of all keys; empty if a few examples are enough
@@ -67,6 +68,7 @@ public final class OutlivingFinding {
     count++;
     lastOffset = Math.max(lastOffset, key.offset());
     areAllTransactional &= key.isTransactional();
+    isAnyBesideValue |= key.isBesideValue();
     mayBeOfTornCopy =
         mayBeOfTornCopy
             && passed.mayBeOfTornCopy(key.offset(), key.writtenMs(), key.deleteHorizonMs());
@@ -114,7 +116,13 @@ public final class OutlivingFinding {
         .reasoning(reasoning(first))
         .exhibits(new Exhibits().batch(replica, first.offset(), "the tombstone").toList())
         .detail(FindingDetail.of(LossDetail.NONE.with(keys)))
-        .doubtedIf(mayBeOfTornCopy, CopyDoubt.Reason.CHANGED_DURING_COPY)
+        // One file is of one pass. Only a follower that has fetched the tombstone from a compacted
+        // log, and was cleaned between the copies of that file and the checkpoint, looks the same.
+        .doubtedIf(
+            mayBeOfTornCopy,
+            isAnyBesideValue
+                ? CopyDoubt.Reason.CHANGED_WITHOUT_SIGN
+                : CopyDoubt.Reason.CHANGED_DURING_COPY)
         .build();
   }
 

@@ -33,10 +33,12 @@ import org.logdiff.format.batch.SpanKind;
  * budget. Of a healthy log, only the records below the last such tombstone are decoded.
  */
 public final class OutlivingValues {
-  /** The states of a key. Any higher one is the offset of a tombstone that follows a value. */
-  private static final long NO_VALUE = -3;
-
-  private static final long HAS_VALUE = -2;
+  /**
+   * The state of a key without a value. A lower one stands for the segment of its latest value, and
+   * one from 0 on for a tombstone that follows a value: twice its offset, plus 1 if both are in one
+   * segment.
+   */
+  private static final long NO_VALUE = -2;
 
   private static final Hasher64 QUICK_HASHER = Hashing.komihash5_0();
   private static final int FILTER_BITS = 1 << 20;
@@ -62,13 +64,15 @@ public final class OutlivingValues {
    * @param writtenMs the timestamp of that tombstone
    * @param deleteHorizonMs the first pass after this time removes the tombstone; empty if no pass
    *     has set it yet
+   * @param isBesideValue whether one segment has both the tombstone and the value
    */
   public record ReturningKey(
       Bytes key,
       long offset,
       long writtenMs,
       OptionalLong deleteHorizonMs,
-      boolean isTransactional) {}
+      boolean isTransactional,
+      boolean isBesideValue) {}
 
   /** Takes the keys. */
   public interface Listener {
@@ -183,7 +187,11 @@ public final class OutlivingValues {
     if (state == LatestOffsets.NONE || (state == NO_VALUE && !records.hasValue())) {
       return;
     }
-    long next = records.hasValue() ? HAS_VALUE : isPassed(batch) ? records.offset() : NO_VALUE;
+    long valueHere = NO_VALUE - 1 - replica.segmentOf(records.offset());
+    long next =
+        records.hasValue()
+            ? valueHere
+            : isPassed(batch) ? 2 * records.offset() + (state == valueHere ? 1 : 0) : NO_VALUE;
     states.put(key, next);
     found += next >= 0 ? 1 : 0;
   }
@@ -194,14 +202,16 @@ public final class OutlivingValues {
         batch -> {
           if (open(batch)) {
             while (nextRecord()) {
-              if (!records.hasValue() && states.latest(key()) == records.offset()) {
+              long state = records.hasValue() ? NO_VALUE : states.latest(key());
+              if (state >= 0 && state / 2 == records.offset()) {
                 listener.returning(
                     new ReturningKey(
                         records.key().orElseThrow(),
                         records.offset(),
                         records.timestamp(),
                         batch.header().deleteHorizonMs(),
-                        batch.isTransactional()));
+                        batch.isTransactional(),
+                        state % 2 == 1));
               }
             }
           }
