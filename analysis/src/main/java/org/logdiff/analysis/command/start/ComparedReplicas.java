@@ -181,9 +181,7 @@ record ComparedReplicas(
   /** {@link StartElections} judges the next election, and no start changes an earlier one. */
   private static boolean isOpenOnlyForElections(PartitionReport partition) {
     List<Finding> others =
-        partition.findings().stream()
-            // A wrong time index hides no difference, and the start judges its effect on retention.
-            .filter(each -> each.kind() != FindingKind.TIME_INDEX_WRONG_ENTRY)
+        bearingOnStart(partition)
             .filter(
                 each ->
                     each.detail().lostEnd() == LostEnd.NONE
@@ -212,6 +210,12 @@ record ComparedReplicas(
             .allMatch(note -> note.replica() != null && !compared.contains(note.replica()));
   }
 
+  /** A wrong time index hides no difference, and the start judges its effect on retention. */
+  private static Stream<Finding> bearingOnStart(PartitionReport partition) {
+    return partition.findings().stream()
+        .filter(each -> each.kind() != FindingKind.TIME_INDEX_WRONG_ENTRY);
+  }
+
   private static boolean lacksOnlyExpired(
       PartitionReport partition, BiPredicate<String, ReplicaSummary> isSettled) {
     Set<String> settled =
@@ -221,7 +225,7 @@ record ComparedReplicas(
             .collect(Collectors.toSet());
     return !settled.isEmpty()
         && VerdictRule.of(
-                partition.findings().stream()
+                bearingOnStart(partition)
                     .filter(
                         finding ->
                             (finding.kind() != FindingKind.MISSING_SEGMENT
