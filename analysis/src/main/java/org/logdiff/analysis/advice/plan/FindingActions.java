@@ -114,8 +114,7 @@ final class FindingActions {
   static boolean isOfIndexAlone(Finding finding) {
     return finding.kind() == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
         || finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX
-        || finding.kind() == FindingKind.OFFSET_INDEX_WRONG_ENTRY
-        || finding.kind() == FindingKind.TIME_INDEX_WRONG_ENTRY;
+        || finding.kind() == FindingKind.OFFSET_INDEX_WRONG_ENTRY;
   }
 
   /** Whether there are findings, and all of them are damage that can be cut out of the log. */

@@ -225,16 +225,12 @@ public record KindTable(
           TRANSACTION_INDEX_UNFOUNDED_ENTRY,
           TRANSACTION_INDEX_WRONG_ENTRY,
           OFFSET_INDEX_WRONG_ENTRY,
-          TIME_INDEX_WRONG_ENTRY,
           OFFSET_OUT_OF_ORDER,
           LEADER_EPOCH_OUT_OF_ORDER,
           DAMAGED_TRANSACTION_INDEX,
           DAMAGED_LEADER_EPOCH_CHECKPOINT ->
           new KindTable(
-              // The replicas serve the same records, and the files do not show anybody's lookups.
-              kind == FindingKind.TIME_INDEX_WRONG_ENTRY
-                  ? Verdict.UNDETERMINED
-                  : Verdict.INCONSISTENT,
+              Verdict.INCONSISTENT,
               KindMeaning.BROKEN_FILES,
               Lack.NONE,
               Divergence.NONE,
@@ -242,9 +238,18 @@ public record KindTable(
               switch (kind) {
                 case TRANSACTION_INDEX_MISSING_ENTRY -> Consequence.ABORTED_RECORDS_ARE_SERVED;
                 case OFFSET_INDEX_WRONG_ENTRY -> Consequence.FETCHES_MISS_RECORDS;
-                case TIME_INDEX_WRONG_ENTRY -> Consequence.TIME_LOOKUPS_GO_WRONG;
                 default -> Consequence.NONE;
               },
+              FollowUp.NONE);
+      // The replica serves the right records, so it needs no rebuild and can be the source of one.
+      case TIME_INDEX_WRONG_ENTRY ->
+          new KindTable(
+              Verdict.UNDETERMINED,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.TIME_LOOKUPS_GO_WRONG,
               FollowUp.NONE);
       case SNAPSHOT_AHEAD_OF_OFFSET,
           SNAPSHOT_MISMATCH,
