@@ -302,6 +302,13 @@ final class PlannedStarts {
     if (!isDown && (RunningCopy.canCause(hazard) || DONE_WITHOUT_START.contains(hazard.cause()))) {
       return false;
     }
+    // The log has grown between its two reads. The step simulates the start after the stop.
+    if (!isDown
+        && hazard.cause() == Hazard.Cause.NOT_LOADED
+        && broker.nodeId() != null
+        && cluster.copies().of(broker.nodeId()).wasSeenRunning()) {
+      return false;
+    }
     return examined.contains(key(partition, broker.nodeId()))
         ? BEYOND_EXAMINATION.contains(hazard.cause())
         : !IRRELEVANT.contains(hazard.cause()) && !TopicIdsLeftOut.explains(view, hazard);
