@@ -62,6 +62,10 @@ class ReleasedTest {
   private static final String LOST = "lost-tombstone";
   private static final String STUCK = "stuck-lso-gravestone-tv2-killed";
 
+  /** Each needs an upgrade step in the changelog. */
+  private static final Map<String, String> CORRECTED_SEVERITIES =
+      Map.of("disputed-value warning", "disputed-value error");
+
   /** The files of all releases that match. An early release lacks what came with a later one. */
   private static List<Path> recorded(String glob) throws IOException {
     Path folder = Released.folder();
@@ -370,6 +374,7 @@ class ReleasedTest {
   @MethodSource("releases")
   void findingsKeepTheirIdsAndSeverities(Path release) throws IOException {
     List<String> gone = new ArrayList<>(Files.readAllLines(release.resolve("findings.txt")));
+    gone.replaceAll(line -> CORRECTED_SEVERITIES.getOrDefault(line, line));
     Arrays.stream(FindingKind.values())
         .forEach(kind -> gone.remove(kind.id() + " " + Names.of(kind.severity())));
     assertEquals(List.of(), gone);
