@@ -68,7 +68,7 @@ class BroughtEvidenceIT {
         "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff check kafka2 # either the copy is incomplete # 3",
         "healthy # rm kafka2/foo-0/*592.*; logdiff kafka? # offsets 592 to 672 are missing # 3",
         "healthy # XDG_CACHE_HOME= HOME=$PWD/kafka1 logdiff kafka[12]/foo-0; test ! -e kafka1/.cache # consistent # 0",
-        "healthy # for k in kafka?; do (cd $k/foo-0; touch $(seq -f %020g.log 690 1642)); done; ulimit -n 256; logdiff kafka? # foo-0: consistent # 0"
+        "healthy # for k in kafka?; do (cd $k/foo-0; touch $(seq -f %020g.log 690 1642)); done; ulimit -n 256; logdiff kafka? # offset 1641 is in no segment # 3"
       })
   void whatIsNotWholeOrUnusualIsTold(String sample, String script, String told, int status)
       throws Exception {
