@@ -1,6 +1,7 @@
 package org.logdiff.cli.option;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -32,6 +33,11 @@ public final class KnownOption {
       return file == null
           ? Set.of()
           : KnownFindings.read(file, LocalDate.now(ZoneOffset.UTC), remarks);
+    } catch (NoSuchFileException e) {
+      throw new ParameterException(
+          command,
+          "--known %s: there is no such file. The option takes a report of --json, or a file with one fingerprint on each line"
+              .formatted(file));
     } catch (IOException e) {
       throw new ParameterException(command, "--known " + file + ": " + OutputFile.reason(e));
     }
