@@ -62,7 +62,9 @@ public record NotExamined(
     /** The replica lacks a value, and only a copy that is taken before the others can show why. */
     COPIED_LATER,
     /** The broker has missed records in an outage, and has partitions that were not compared. */
-    REST_OF_BROKER
+    REST_OF_BROKER,
+    /** All fetched replicas of a topic that is only compacted lack the first offsets. */
+    UNSEEN_BEGINNING
   }
 
   /** A note whose cause makes no difference to a later decision. */

@@ -257,7 +257,9 @@ public final class ReplicaOpener {
     }
     long logStart = logStart(source, firstOffset, logEnd, notes);
     LeaderEpochs epochs = leaderEpochs(directory, files);
-    Optional<EarlierOffsets> earlier = EarlierOffsets.of(source, firstOffset, epochs, isTiered);
+    // Kafka tiers no compacted topic (LogConfig.validateRemoteStorageRequiresDeleteCleanupPolicy).
+    Optional<Boolean> tiering = isOnlyCompacted ? Optional.of(false) : isTiered;
+    Optional<EarlierOffsets> earlier = EarlierOffsets.of(source, firstOffset, epochs, tiering);
     // A segment of which only indexes are there is named already.
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
       boolean mayBeDeleting = logDir.isInUse() && !isOnlyCompacted;

@@ -237,6 +237,7 @@ public final class ComparisonSummary {
                 hasPast),
             Optional.of(OTHER_PARTITIONS).filter(any -> plansForOthers && !causes.room().isTight()),
             restOfBrokers(),
+            unseenBeginnings(),
             known(),
             lagging())
         .flatMap(Optional::stream)
@@ -493,6 +494,23 @@ public final class ComparisonSummary {
         : Optional.of(
             "Other partitions of %s were not compared, and the same %s may have affected them."
                 .formatted(Words.and(brokers), brokers.size() == 1 ? "outage" : "outages"));
+  }
+
+  /** Other notes that leave the verdict alone stay off a green screen. */
+  private Optional<String> unseenBeginnings() {
+    List<String> names =
+        partitions.stream()
+            .filter(
+                each ->
+                    each.notExamined().stream()
+                        .anyMatch(note -> note.has(NotExamined.Cause.UNSEEN_BEGINNING)))
+            .map(PartitionReport::partition)
+            .toList();
+    return names.isEmpty() || report.verdict() != Verdict.CONSISTENT
+        ? Optional.empty()
+        : Optional.of(
+            "No replica of %s starts at offset 0, although compaction never moves the log start. Unless the topic once had retention, keys were lost; compare the log dirs to tell."
+                .formatted(Phrases.partitions(names)));
   }
 
   private Optional<String> known() {

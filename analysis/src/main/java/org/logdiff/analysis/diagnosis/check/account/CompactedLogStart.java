@@ -91,10 +91,11 @@ public final class CompactedLogStart {
       }
       long epochsFrom = replica.leaderEpochs().firstStartOffset().orElse(start);
       if (epochsFrom < start && wasOnlyCompacted(replica, topic, false)) {
+        // A broker tells only where an epoch ends, so a fetch misses the start of the first one.
         return Optional.of(
             new Loss(
-                new OffsetRange(epochsFrom, start - 1),
-                "the leader epochs of %s begin at offset %d, and retention would have trimmed them"
+                new OffsetRange(replica.fetched().isPresent() ? 0 : epochsFrom, start - 1),
+                "the leader epochs of %s reach back to offset %d, and retention would have trimmed them"
                     .formatted(replica.name(), epochsFrom)));
       }
       if (start > 0 && wasOnlyCompacted(replica, topic, true)) {
@@ -105,6 +106,29 @@ public final class CompactedLogStart {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * For fetched replicas in which {@link #onAll} finds no loss, although they all lack the first
+   * offsets. The note leaves the verdict alone, because a topic that once had retention looks the
+   * same for the rest of its life.
+   */
+  public static Optional<NotExamined> unseenByFetch(
+      List<Replica> replicas, TopicConfiguration topic) {
+    long start = replicas.stream().mapToLong(Replica::logStartOffset).min().orElse(0);
+    if (start == 0
+        || !isOnlyCompacted(topic)
+        || !replicas.stream()
+            .allMatch(each -> each.fetched().isPresent() && wasOnlyCompacted(each, topic, false))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NotExamined(
+                null,
+                "offsets 0 to " + (start - 1),
+                "no replica has them, although compaction never removes the first segment. Either the topic once had retention, or files were lost. A fetch cannot tell which, so compare the log dirs",
+                false)
+            .withCause(NotExamined.Cause.UNSEEN_BEGINNING));
   }
 
   private static boolean hasTrimmedEpochs(Replica replica) {

@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.format.layout.LogFileName;
 
 /**
  * Reports a topic that is only compacted, and whose replicas all lack the first segments. One
@@ -35,6 +36,8 @@ final class LostBeginning {
     Optional<CompactedLogStart.Loss> loss =
         CompactedLogStart.onAll(replicas, context.cluster().configuration());
     if (loss.isEmpty()) {
+      CompactedLogStart.unseenByFetch(replicas, context.cluster().configuration())
+          .ifPresent(note -> draft.addNotes(List.of(note)));
       return;
     }
     long start = loss.get().offsets().last() + 1;
@@ -69,8 +72,8 @@ final class LostBeginning {
             kind,
             context.fingerprint(kind, null, null, start),
             null,
-            "all replicas lack %s, although the topic is only compacted. Keys that were last written below offset %d may be lost"
-                .formatted(Offsets.named(offsets), start))
+            "all replicas lack %s, although the topic is only compacted. Keys that were last written below offset %d may be lost%s"
+                .formatted(Offsets.named(offsets), start, leftovers(context.replicas(), offsets)))
         .confidence(Confidence.INFERRED)
         .among(offsets.first(), List.of(offsets))
         .reasoning(steps)
@@ -83,5 +86,22 @@ final class LostBeginning {
                 .absence(context.replicas().get(0), offsets.last(), "the first batch")
                 .toList())
         .build();
+  }
+
+  /** A further sentence if a follower has only just adopted the log start, and else nothing. */
+  private static String leftovers(List<Replica> replicas, OffsetRange lost) {
+    return replicas.stream()
+        .filter(
+            replica ->
+                replica.deletedLogs().stream()
+                    .flatMapToLong(
+                        log -> LogFileName.parse(log.getFileName().toString()).offset().stream())
+                    .anyMatch(lost::contains))
+        .findFirst()
+        .map(
+            replica ->
+                ". Keep the .log.deleted files that %s has from that range, because a running broker erases them within a minute"
+                    .formatted(replica.name()))
+        .orElse("");
   }
 }
