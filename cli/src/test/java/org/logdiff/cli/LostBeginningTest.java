@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.format.layout.LogFileName;
 import org.logdiff.samples.Samples;
 
 /** What the screen says if all replicas of a compacted topic start at the sample's last segment. */
@@ -66,6 +67,34 @@ class LostBeginningTest {
     assertFalse(screen(0, "compact,delete").contains(NO_FIRST_OFFSET));
   }
 
+  @Test
+  void aStartLosesNothingThatAllReplicasLackAlready() throws IOException {
+    List<Path> brokers = Samples.named("healthy").copyTo(folder.resolve("whole")).brokers();
+    String[] start = {
+      "start", brokers.get(0).toString(),
+      "--beside", brokers.get(1).toString(),
+      "--beside", brokers.get(2).toString()
+    };
+    for (Path broker : brokers) {
+      removeFirstSegments(broker.resolve("foo-0"));
+      String screen = run(1, start);
+      boolean isLostOnAll = broker.equals(brokers.get(2));
+      assertEquals(isLostOnAll, screen.contains("segment-lost-on-all-replicas"), screen);
+      assertEquals(!isLostOnAll, screen.contains("start-loses-records"), screen);
+      assertEquals(!isLostOnAll, screen.contains("DO NOT START"), screen);
+    }
+  }
+
+  private static void removeFirstSegments(Path replica) throws IOException {
+    try (Stream<Path> files = Files.list(replica)) {
+      for (Path file : files.toList()) {
+        if (LogFileName.parse(file.getFileName().toString()).offset().orElse(START) < START) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
   private void markAsFetched(long epochStartOffset) throws IOException {
     for (Path replica : replicas) {
       Path log = replica.resolve(LAST_SEGMENT);
@@ -93,11 +122,15 @@ class LostBeginningTest {
   }
 
   private String screen(int status, String policy) {
-    String[] arguments =
+    return run(
+        status,
         Stream.concat(
                 replicas.stream().map(replica -> replica.getParent().toString()),
                 Stream.of("--config", "cleanup.policy=" + policy))
-            .toArray(String[]::new);
+            .toArray(String[]::new));
+  }
+
+  private static String run(int status, String... arguments) {
     TestConsole test = TestConsole.pipe();
     assertEquals(status, Program.run(test.console, arguments), () -> test.out() + test.err());
     return test.out().replaceAll("\\s+", " ");

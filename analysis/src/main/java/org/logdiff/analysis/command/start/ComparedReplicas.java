@@ -13,6 +13,7 @@ import org.logdiff.analysis.diagnosis.assess.Consequence;
 import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail.LostEnd;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
@@ -270,6 +271,24 @@ record ComparedReplicas(
                                         other ->
                                             other.lastStableOffset()
                                                 > own.replica().logEndOffset())));
+  }
+
+  /**
+   * Whether the first segments that a log lacks are lost on every replica, so that its election
+   * deletes nothing more.
+   *
+   * @param hazard null for a finding without one
+   */
+  boolean allLackBeginning(String partition, Hazard hazard) {
+    return hazard != null
+        && hazard.cause() == Hazard.Cause.LEADS_WITHOUT_FIRST_SEGMENTS
+        && partitions.stream()
+            .filter(each -> each.partition().equals(partition))
+            .filter(each -> each.background().coverage().hasAllReplicas())
+            .flatMap(each -> each.findings().stream())
+            .filter(each -> each.kind() == FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS)
+            .flatMap(each -> each.candidateOffsets().stream())
+            .anyMatch(lost -> lost.contains(hazard.offsets().last()));
   }
 
   /** An error that the check has found on one node. */

@@ -128,7 +128,11 @@ record ContradictionWords(Subject subject) {
   /** A follower would delete restored segments again, because it adopts the leader's log start. */
   Advice sendLostKeysAgain() {
     return new AdviceBuilder(
-            Title.of("Have the keys that " + subject.partitions() + " has lost sent again")
+            Title.of(
+                    "Have the keys that "
+                        + subject.partitions()
+                        + subject.one(" has", " have")
+                        + " lost sent again")
                 .tail(", and ", "Until then, ", "wipe no store that was filled from the topic"))
         .say(
             "See first whether a broker has the first segments, and only the copies lack them. If a broker has been down since the loss, copy its directory before it starts.")
