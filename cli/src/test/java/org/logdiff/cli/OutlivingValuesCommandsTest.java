@@ -44,9 +44,29 @@ class OutlivingValuesCommandsTest {
     assertTrue(run("key", KEY, cluster.toString()).contains("The key will come back on broker 3"));
   }
 
+  @Test
+  void withoutTheCheckpointKeyPromisesNoRemovalAndHastensNothing() throws IOException {
+    Files.delete(cluster.resolve("kafka3/cleaner-offset-checkpoint"));
+
+    String answer = run(0, "key", KEY, cluster.toString());
+
+    assertTrue(answer.contains("The input lacks the cleaner checkpoint of broker 3"), answer);
+    assertFalse(answer.contains("is due") || answer.contains("max.compaction.lag.ms"), answer);
+  }
+
+  @Test
+  void theStartThatFollowsAResetSeesAnUnchangedCheckpoint() {
+    String answer = run("start", cluster.resolve("kafka3").toString());
+    assertTrue(answer.contains("error: value-outlives-tombstone"), answer);
+  }
+
   private static String run(String... arguments) {
+    return run(1, arguments);
+  }
+
+  private static String run(int status, String... arguments) {
     TestConsole test = new TestConsole();
-    assertEquals(1, Program.run(test.console, arguments), test.out() + test.err());
+    assertEquals(status, Program.run(test.console, arguments), test.out() + test.err());
     return test.out().replaceAll("\\s+", " ");
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
+import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.format.TopicPartition;
@@ -23,6 +24,8 @@ import org.logdiff.format.TopicPartition;
  * @param servedBy the value that each replica serves, without the replicas that are only behind
  * @param deletedValueOn the replicas that still have a value before the tombstone
  * @param returns the replicas on which that value will outlive the tombstone
+ * @param withoutCheckpoint the replicas whose cleaner checkpoint is not in the input, so that
+ *     {@code returns} cannot name them
  * @param isStable whether the latest record is below the last stable offset
  * @param stops the replicas whose read_committed consumers do not reach the latest record
  * @param earliestMs the lowest timestamp of its records
@@ -37,6 +40,7 @@ public record StoredKey(
     Map<String, Optional<Write>> servedBy,
     List<String> deletedValueOn,
     List<Return> returns,
+    List<String> withoutCheckpoint,
     boolean isStable,
     List<Stop> stops,
     long earliestMs,
@@ -90,6 +94,10 @@ public record StoredKey(
             .filter(name -> value == null && traces.get(name).value != null)
             .toList(),
         traces.values().stream().flatMap(trace -> Stream.ofNullable(trace.comesBack)).toList(),
+        scans.stream()
+            .filter(scan -> !scan.replica.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT))
+            .map(scan -> scan.replica.name())
+            .toList(),
         latest == null || latest.offset() < longest.lastStableOffset,
         scans.stream()
             .filter(

@@ -342,9 +342,12 @@ public final class AnswerWords {
             .partition(subject.partition())
             .obstacles()
             .getOrDefault(tombstone().offset(), Map.of());
+    List<String> unseen =
+        subject.deletedValueOn().stream().filter(subject.withoutCheckpoint()::contains).toList();
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     for (String broker : subject.deletedValueOn()) {
-      if (obstacles.containsKey(broker)) {
+      if (obstacles.containsKey(broker)
+          && (obstacles.get(broker).isPresent() || !unseen.contains(broker))) {
         byReason
             .computeIfAbsent(
                 obstacles
@@ -369,6 +372,10 @@ public final class AnswerWords {
       answer.advise(
           "Do not hasten compaction. Pause it, and repair the damage by this plan:",
           Command.of("logdiff check", Command.DIRS, partitionOption(), "--plan"));
+    } else if (!unseen.isEmpty()) {
+      answer.advise(
+          "Do not hasten compaction yet. The input lacks the cleaner checkpoint of %s, which shows whether a pass will remove the value or only its tombstone. Ask again with the brokers' log dirs."
+              .formatted(Words.and(unseen)));
     } else {
       answer.advise(
           "If the value must leave the disk, the topic needs a working cleaner and a short max.compaction.lag.ms. This prints the steps. For DIR, give the log dir of each broker that has the value:",
@@ -376,7 +383,8 @@ public final class AnswerWords {
               "logdiff usage DIR", partitionOption(), "--config server.properties", "--plan"));
     }
     return summary
-        + "the cleaner has not removed that value yet"
+        + "the cleaner has not removed that value"
+        + (unseen.isEmpty() ? " yet" : "")
         + (clean.isEmpty() ? "" : " on " + Words.and(subject.deletedValueOn()))
         + ".";
   }

@@ -405,7 +405,9 @@ record FileWords(Subject subject) {
                 CheckpointEntries.resetCleaner(subject.directories()));
     return (restarts
             ? advice
-                .say("On its host, simulate its start.", HostCommands.SIMULATE_START_IN_CLUSTER)
+                .say(
+                    "On its host, simulate its start. This is the check of the reset, because a comparison with --bootstrap-server cannot see the checkpoint. It must no longer report value-outlives-tombstone.",
+                    HostCommands.SIMULATE_START_IN_CLUSTER)
                 .asking(SIMULATE_START)
                 .ifFails("If logdiff start reports a fault, follow its plan first.")
                 .say("Start " + broker + ", and wait until it is back in the ISR before you go on.")
