@@ -135,13 +135,13 @@ record ContradictionWords(Subject subject) {
                         + " lost sent again")
                 .tail(", and ", "Until then, ", "wipe no store that was filled from the topic"))
         .say(
-            "See first whether a broker has the first segments, and only the copies lack them. If a broker has been down since the loss, copy its directory before it starts.")
+            "See first whether a broker has the first segments, and only the copies lack them. If a broker has been down since the loss, copy its directory before it starts. Otherwise this loss is no reason to keep a broker stopped.")
         .say(
             "Keep every copy that has .log.deleted files of the partition. logdiff export --with-deleted reads their records.")
         .say(
             "Ask the team that produces to the topic to send the present value of each key again. A backup or a consumer's store shows which keys are missing, but some of those may have been deleted since.")
         .say(
-            "Do not put old segments back, because a follower adopts its leader's log start and deletes them again. A rebuild does not help either.")
+            "Do not put old segments back on one broker alone, because a follower adopts its leader's log start and deletes them again. A rebuild does not help either.")
         .say(
             "The finding stays after the keys are sent again. Find out what has deleted the files. To mute the finding, save it with --json FILE, then pass --known FILE.")
         .build();
