@@ -55,6 +55,16 @@ class OutlivingValuesCommandsTest {
   }
 
   @Test
+  void keyPromisesNoRemovalBelowTheFreshCheckpointOfARunningBroker() throws IOException {
+    Files.delete(cluster.resolve("kafka3/.kafka_cleanshutdown"));
+
+    String answer = run(3, "key", KEY, cluster.toString());
+
+    assertTrue(answer.contains("The key may come back on broker 3"), answer);
+    assertTrue(answer.contains("Do not hasten compaction"), answer);
+  }
+
+  @Test
   void theStartThatFollowsAResetSeesAnUnchangedCheckpoint() {
     String answer = run("start", cluster.resolve("kafka3").toString());
     assertTrue(answer.contains("error: value-outlives-tombstone"), answer);

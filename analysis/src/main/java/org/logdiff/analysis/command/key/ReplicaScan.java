@@ -180,9 +180,7 @@ final class ReplicaScan implements BatchWalk.Visitor {
   void noteReturningKeys(PassedTombstones passed) throws IOException {
     for (KeyTrace trace : traces.values()) {
       Write last = trace.latest();
-      if (trace.value != null
-          && last.isTombstone()
-          && passed.includes(last.offset(), last.deleteHorizonMs().isPresent())) {
+      if (trace.value != null && last.isTombstone() && passed.mayInclude(last.offset())) {
         trace.comesBack =
             new StoredKey.Return(
                 replica.name(),

@@ -73,17 +73,23 @@ public final class PassedTombstones {
         || skipped.intersects(offset, offset);
   }
 
+  /** As {@link #includes}, but also if the checkpoint may be of a later pass than the segments. */
+  public boolean mayInclude(long offset) {
+    return includes(offset, true);
+  }
+
   /**
    * Whether the value of such a tombstone may only be in a segment that was copied before the
    * cleaner replaced it. That needs a sign of a pass at the time of the copy: the tombstone got its
-   * delete horizon then, or its segment was still being written shortly before.
+   * delete horizon then, or its segment was still being written shortly before. Without a delete
+   * horizon, the checkpoint itself is that sign.
    */
   public boolean mayBeOfTornCopy(long offset, long writtenMs, OptionalLong deleteHorizonMs)
       throws IOException {
-    if (isCheckpointOfSegments) {
-      return false;
+    if (isCheckpointOfSegments || deleteHorizonMs.isEmpty()) {
+      return !isCheckpointOfSegments;
     }
-    long horizonMs = deleteHorizonMs.orElseThrow();
+    long horizonMs = deleteHorizonMs.getAsLong();
     long passMs = horizonMs - config.longValue(ConfigKey.DELETE_RETENTION_MS);
     // No pass precedes the tombstone, so delete.retention.ms was shorter than it seems.
     long latestMs =
