@@ -71,7 +71,7 @@ import picocli.CommandLine.Parameters;
       "0:The replicas were searched, whatever they hold.",
       "1:A deleted key will come back when its tombstone expires.",
       "2:Something that was asked for could not be done.",
-      "3:Some records could not be read, so the history may be incomplete."
+      "3:Some records could not be read, or a deleted key may come back."
     },
     footerHeading = "%nExamples:%n",
     footer = {
