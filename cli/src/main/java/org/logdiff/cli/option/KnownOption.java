@@ -33,13 +33,12 @@ public final class KnownOption {
       return file == null
           ? Set.of()
           : KnownFindings.read(file, LocalDate.now(ZoneOffset.UTC), remarks);
-    } catch (NoSuchFileException e) {
-      throw new ParameterException(
-          command,
-          "--known %s: there is no such file. The option takes a report of --json, or a file with one fingerprint on each line"
-              .formatted(file));
     } catch (IOException e) {
-      throw new ParameterException(command, "--known " + file + ": " + OutputFile.reason(e));
+      String hint =
+          e instanceof NoSuchFileException
+              ? ". The option takes a file: a report of --json, or one fingerprint on each line"
+              : "";
+      throw new ParameterException(command, "--known " + file + ": " + OutputFile.reason(e) + hint);
     }
   }
 }
