@@ -29,7 +29,7 @@
 
   <properties>
     <javadoc.skip>true</javadoc.skip>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time in the archives: two builds of one commit give the same bytes. -->
     <!-- The archives' files get this time. It must be later than the records of their samples. -->
@@ -239,12 +239,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -269,7 +269,7 @@
               <path>
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_core</artifactId>
-                <version>2.42.0</version>
+                <version>2.54.0</version>
               </path>
             </annotationProcessorPaths>
           </configuration>
@@ -277,7 +277,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -296,7 +296,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -315,7 +315,7 @@
           <configuration>
             <java>
               <googleJavaFormat>
-                <version>1.28.0</version>
+                <version>2.0.0</version>
                 <reflowLongStrings>false</reflowLongStrings>
               </googleJavaFormat>
               <removeUnusedImports/>
@@ -334,7 +334,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>tools</id>
@@ -344,11 +344,12 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>logdiff needs JDK 17 or newer.</message>
+                    <version>[25,)</version>
+                    <message>logdiff needs JDK 25 or newer.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.8.1,)</version>
+                    <version>[3.10,)</version>
+                    <message>logdiff needs Maven 3.10 or newer.</message>
                   </requireMavenVersion>
                 </rules>
               </configuration>
@@ -434,7 +435,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

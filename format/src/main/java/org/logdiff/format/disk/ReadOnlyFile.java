@@ -1,6 +1,5 @@
 package org.logdiff.format.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -173,8 +172,7 @@ public final class ReadOnlyFile implements Closeable {
     try {
       long blockBytes = Files.getFileStore(real).getBlockSize();
       if (Long.bitCount(blockBytes) == 1 && blockBytes <= AlignedReader.LARGEST_BLOCK_BYTES) {
-        FileChannel channel =
-            FileChannel.open(real, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
+        FileChannel channel = FileChannel.open(real, StandardOpenOption.READ, DirectIo.OPTION);
         ReadOnlyFile file = null;
         try {
           file = new ReadOnlyFile(path, real, channel, pace, (int) blockBytes);
@@ -427,7 +425,7 @@ public final class ReadOnlyFile implements Closeable {
     try (FileChannel again =
         blockBytes == 0
             ? openChannel(real)
-            : FileChannel.open(real, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+            : FileChannel.open(real, StandardOpenOption.READ, DirectIo.OPTION)) {
       if (!Objects.equals(fileKey, attributes(real).fileKey())) {
         throw new NoSuchFileException(path.toString());
       }
