@@ -191,9 +191,12 @@
 build=${commit}
 tag=${tag}
 </echo>
-                <!-- Else the jars of an earlier version would be packed, and loaded by lib/*. -->
+                <!-- Else the jars of an earlier version, ours or a library's, would be packed, and loaded by lib/*. -->
+                <pathconvert property="libraries" refid="maven.runtime.classpath" pathsep=",">
+                  <flattenmapper/>
+                </pathconvert>
                 <delete>
-                  <fileset dir="${logdiff.lib}" includes="logdiff-*-*.jar" excludes="*-${project.version}.jar" erroronmissingdir="false"/>
+                  <fileset dir="${logdiff.lib}" includes="*.jar" excludes="logdiff-cli.jar,logdiff-*-${project.version}.jar,${libraries}" erroronmissingdir="false"/>
                 </delete>
               </target>
             </configuration>
@@ -213,7 +216,7 @@ tag=${tag}
               <addClasspath>true</addClasspath>
             </manifest>
             <manifestEntries>
-              <!-- The codecs are native; newer JVMs warn without this. -->
+              <!-- The codecs are native; the JVM warns without this. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
