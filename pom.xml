@@ -72,12 +72,12 @@
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.6.0-2</version>
+        <version>1.6.0-3</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.16.0</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -118,12 +118,12 @@
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
-        <version>0.31.0</version>
+        <version>0.32.0</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>
@@ -138,12 +138,12 @@
       <dependency>
         <groupId>org.jline</groupId>
         <artifactId>jline-reader</artifactId>
-        <version>3.30.17</version>
+        <version>4.7.1</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>
         <artifactId>jline-terminal</artifactId>
-        <version>3.30.17</version>
+        <version>4.7.1</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>
@@ -451,9 +451,6 @@
             <configuration>
               <skip>${javadoc.skip}</skip>
               <doclint>all,-missing</doclint>
-              <!-- As a module, the javadoc of JDK 17 crashes at an exported record that holds one
-                   from a package that is not exported. -->
-              <legacyMode>true</legacyMode>
               <detectOfflineLinks>false</detectOfflineLinks>
               <quiet>true</quiet>
             </configuration>

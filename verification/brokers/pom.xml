@@ -55,7 +55,7 @@
       <!-- Kafka's jars bring log4j without the bridge; without it the captured brokers would log nothing. -->
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-slf4j-impl</artifactId>
-      <version>2.25.5</version>
+      <version>2.26.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -108,7 +108,9 @@ public final class ShellStart {
     if (type.isEmpty() || type.equals(Terminal.TYPE_DUMB)) {
       return atDumbTerminal(holdings, start, interruption);
     }
-    try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
+    // To find out about grapheme clusters, JLine would query the terminal, and read what is typed.
+    try (Terminal terminal =
+        TerminalBuilder.builder().system(true).dumb(true).graphemeCluster(false).build()) {
       if (terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
         return atDumbTerminal(holdings, start, interruption);
       }

@@ -25,12 +25,12 @@ final class TerminalScreen implements Pager.Screen {
 
   @Override
   public int columns() {
-    return terminal.getWidth();
+    return terminal.getColumns();
   }
 
   @Override
   public int rows() {
-    return terminal.getHeight();
+    return terminal.getRows();
   }
 
   /** It stays so until the command ends, because changing the terminal takes a process. */

@@ -41,7 +41,7 @@ final class TerminalShell {
   /** Runs commands until the user leaves. */
   int run(ShellSession session, LineRunner runner, Optional<Path> historyFile) {
     LineReader reader = reader(session, runner, historyFile);
-    session.measureBy(this::width, terminal::getHeight);
+    session.measureBy(this::width, terminal::getRows);
     session.console().layOutComplaintsBy(text -> String.join("\n", Wrapping.of(text, width())));
     session.clearScreenWith(this::clearScreen);
     session.askWith(question -> ask(reader, question));
@@ -99,7 +99,7 @@ final class TerminalShell {
   }
 
   private int width() {
-    int columns = terminal.getWidth();
+    int columns = terminal.getColumns();
     return columns > 0 ? columns : WIDTH;
   }
 
