@@ -33,6 +33,7 @@ final class RunsForWatch implements Runs {
     WatchMemory memory = WatchMemory.of(arguments);
     command.addAll(memory.jvmOptions());
     command.add("-Dlogdiff.terminals=none");
+    command.add("--enable-native-access=ALL-UNNAMED"); // the jar's manifest counts only with -jar
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Child.class.getName()));
     command.addAll(memory.limit(arguments));
     return command;
