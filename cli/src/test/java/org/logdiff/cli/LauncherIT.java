@@ -371,7 +371,7 @@ class LauncherIT {
   @CsvSource({"3,--all,false", "100,--all,false", "100,--partition=foo-0,true", "600,--all,true"})
   void theSecondCompilerIsForMuchOrUnknownWork(int partitions, String option, boolean isUsed)
       throws Exception {
-    Path home = fakeJava("17");
+    Path home = fakeJava("25");
     Files.writeString(home.resolve("bin/java"), "#!/usr/bin/env bash\necho \"$@\"\n");
     environment.put("JAVA_HOME", home.toString());
     Path logDir = folder.resolve("a log dir");
@@ -454,7 +454,7 @@ class LauncherIT {
   }
 
   private boolean usesSecondCompiler(String... arguments) throws Exception {
-    Path home = fakeJava("17");
+    Path home = fakeJava("25");
     Files.writeString(home.resolve("bin/java"), "#!/usr/bin/env bash\necho \"$@\"\n");
     environment.put("JAVA_HOME", home.toString());
     Outcome outcome = launch(arguments);
@@ -462,10 +462,9 @@ class LauncherIT {
     return !outcome.out().contains("-XX:TieredStopAtLevel=1");
   }
 
-  @ParameterizedTest
-  @CsvSource({"21,false", "25,true"})
-  void aRecentJavaArchivesItsClassesLinked(String version, boolean isLinked) throws Exception {
-    Path home = fakeJava(version);
+  @Test
+  void theClassesAreArchivedLinked() throws Exception {
+    Path home = fakeJava("25");
     Files.writeString(
         home.resolve("bin/java"),
         "#!/usr/bin/env bash\n[ \"$1\" != -Xshare:dump ] || echo \"$@\" >\"$HOME/dump\"\n");
@@ -473,8 +472,7 @@ class LauncherIT {
     environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     environment.put("LOGDIFF_ARCHIVE", "now");
     launch("--version");
-    assertEquals(
-        isLinked, Files.readString(folder.resolve("dump")).contains("-XX:+AOTClassLinking"));
+    assertTrue(Files.readString(folder.resolve("dump")).contains("-XX:+AOTClassLinking"));
   }
 
   /** A search in the shell decodes every record, which a comparison does not. */
@@ -482,7 +480,7 @@ class LauncherIT {
   @CsvSource({"diff,false", "shell,true"})
   void theShellGetsTheSecondCompilerForSmallerLogs(String command, boolean isUsed)
       throws Exception {
-    Path home = fakeJava("17");
+    Path home = fakeJava("25");
     Files.writeString(home.resolve("bin/java"), "#!/usr/bin/env bash\necho \"$@\"\n");
     environment.put("JAVA_HOME", home.toString());
     Path partition = Files.createDirectories(folder.resolve("logs/foo-0"));
@@ -492,7 +490,7 @@ class LauncherIT {
   }
 
   private void useJavaThatArchivesOnceThereIs(Path cache, Path signal) throws IOException {
-    Path home = fakeJava("17");
+    Path home = fakeJava("25");
     Files.writeString(
         home.resolve("bin/java"),
         """
@@ -647,7 +645,7 @@ class LauncherIT {
   void aBundledJavaForAnotherProcessorGivesWay() throws Exception {
     Path installed = folder.resolve("installed");
     copy(distribution, installed);
-    Path runtime = Files.move(fakeJava("17"), installed.resolve("runtime"));
+    Path runtime = Files.move(fakeJava("25"), installed.resolve("runtime"));
     byte[] program = Files.readAllBytes(JAVA_HOME.resolve("bin/java"));
     program[18] = 75; // the ELF header's e_machine: a VAX
     Files.write(runtime.resolve("bin/java"), program);
@@ -804,7 +802,7 @@ class LauncherIT {
     Outcome outcome = launch("--version");
     assertEquals(2, outcome.status());
     assertEquals(
-        "logdiff: needs Java 17 or newer; there is no java on PATH. Install one, or set JAVA_HOME.\n",
+        "logdiff: needs Java 25 or newer; there is no java on PATH. Install one, or set JAVA_HOME.\n",
         outcome.err());
 
     Files.createSymbolicLink(tools.resolve("java"), JAVA_HOME.resolve("bin/java"));
@@ -812,7 +810,7 @@ class LauncherIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.8.0_402", "11.0.2", "16", "nonsense"})
+  @CsvSource({"1.8.0_402", "17.0.15", "24", "nonsense"})
   void anOldJavaIsRefusedByName(String version) throws Exception {
     Path old = fakeJava(version);
     environment.put("JAVA_HOME", old.toString());
@@ -820,7 +818,7 @@ class LauncherIT {
     Outcome outcome = launch("--version");
     assertEquals(2, outcome.status());
     assertEquals(
-        "logdiff: needs Java 17 or newer; "
+        "logdiff: needs Java 25 or newer; "
             + old
             + "/bin/java is not ("
             + version

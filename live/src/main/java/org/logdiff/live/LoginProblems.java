@@ -62,7 +62,7 @@ final class LoginProblems {
             each ->
                 "this Java runtime lacks the module "
                     + each.getValue()
-                    + ", so use logdiff's archive without Java, with a complete Java 17 or later")
+                    + ", so use logdiff's archive without Java, with a complete Java 25 or later")
         .orElse("give the jars of a login plug-in with --class-path");
   }
 
