@@ -11,10 +11,10 @@
       <plugin>
         <groupId>com.google.cloud.tools</groupId>
         <artifactId>jib-maven-plugin</artifactId>
-        <version>3.5.2</version>
+        <version>3.5.4</version>
         <configuration>
           <from>
-            <image>eclipse-temurin:17-jre-noble</image>
+            <image>eclipse-temurin:25-jre-noble</image>
           </from>
           <extraDirectories>
             <paths>
